@@ -204,7 +204,7 @@ final class RangeReader {
         }
         if (event.isLoad()) {
             LOG.warn(
-                    "Rows were bulk loaded into {} and are not in its change feed. For a new snapshot, {}",
+                    "Rows were bulk loaded into {}, or its clocks were corrected, so changes may be missing. For a new snapshot, {}",
                     range,
                     TableRange.RESET);
         }

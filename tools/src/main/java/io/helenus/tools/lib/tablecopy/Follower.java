@@ -253,7 +253,9 @@ final class Follower {
                                 .formatted(settings.from(), settings.to(), settings.startOver()));
             }
             if (event.isLoad()) {
-                requestVerification("SSTables were loaded into " + settings.from());
+                requestVerification(
+                        "SSTables were loaded into %s, or its clocks were corrected"
+                                .formatted(settings.from()));
             } else {
                 events.add(event);
             }

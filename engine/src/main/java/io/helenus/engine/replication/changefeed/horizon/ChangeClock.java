@@ -3,7 +3,6 @@ package io.helenus.engine.replication.changefeed.horizon;
 import io.helenus.engine.cluster.clock.ClockGuard;
 import io.helenus.engine.cluster.clock.IssuedTimes;
 import io.helenus.engine.util.clock.WallClock;
-import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// This node's hybrid logical clock for change times, its fence, and the writes that it has stamped and not finished.
@@ -14,6 +13,12 @@ final class ChangeClock implements IssuedTimes {
 
     /// No time from a tolerated clock is further ahead, including the lead that restarts add.
     private static final long REWOUND_LEAD_MICROS = 3 * ClockGuard.SKEW_MICROS_MAX;
+
+    /// Called under the clock's lock, before the clock and the fence fall.
+    @FunctionalInterface
+    interface RewindListener {
+        void rewinding(long from, long to);
+    }
 
     /// A write of this coordinator. The open tickets form a list in the order of their times.
     final class Ticket {
@@ -43,7 +48,7 @@ final class ChangeClock implements IssuedTimes {
     private volatile long fence;
     private @Nullable Ticket first;
     private @Nullable Ticket last;
-    private LongConsumer rewound = _ -> {};
+    private RewindListener rewound = (_, _) -> {};
 
     ChangeClock(WallClock wallMicros) {
         this.wallMicros = wallMicros;
@@ -139,8 +144,7 @@ final class ChangeClock implements IssuedTimes {
         return time <= fence;
     }
 
-    /// @param listener gets the latest time before the rewind
-    synchronized void whenRewound(LongConsumer listener) {
+    synchronized void whenRewound(RewindListener listener) {
         rewound = listener;
     }
 
@@ -151,15 +155,10 @@ final class ChangeClock implements IssuedTimes {
     }
 
     @Override
-    public void rewindTo(long clusterMicros) {
-        LongConsumer listener;
-        long abandoned;
-        synchronized (this) {
-            abandoned = latest;
-            latest = Math.min(latest, clusterMicros + REWOUND_LEAD_MICROS);
-            fence = Math.min(fence, latest);
-            listener = rewound;
-        }
-        listener.accept(abandoned);
+    public synchronized void rewindTo(long clusterMicros) {
+        long time = Math.min(latest, clusterMicros + REWOUND_LEAD_MICROS);
+        rewound.rewinding(latest, time);
+        latest = time;
+        fence = Math.min(fence, time);
     }
 }

@@ -37,6 +37,7 @@ public final class ChangeOrder {
     private final long origin;
     private final HorizonStatistics statistics = new HorizonStatistics();
     private final ChangeClock clock;
+    private final RewindEvents rewinds;
     private final Holds holds;
     private final SnapshotFence snapshots;
     private final HorizonReplica local;
@@ -60,13 +61,19 @@ public final class ChangeOrder {
                         ^ environment.wallMicros().getAsLong();
         clock = new ChangeClock(environment.wallMicros());
         HorizonRows rows = new HorizonRows(storage, calls.localWrites());
-        ClockLimit limit = new ClockLimit(rows);
-        clock.whenRewound(new RewindEvents(storage, clock, limit, writer, environment)::record);
+        ClockLimit limit = new ClockLimit(rows, environment.epochs()::featureLevel);
+        rewinds = new RewindEvents(storage, clock, limit, writer, environment);
         holds = new Holds(rows, environment, statistics);
         snapshots = new SnapshotFence(rows, clock, environment.nanoTime(), origin);
         local =
                 new HorizonReplica(
-                        clock, limit, new LoggedTimes(storage), holds, snapshots, environment);
+                        clock,
+                        limit,
+                        new LoggedTimes(storage),
+                        rewinds,
+                        holds,
+                        snapshots,
+                        environment);
         messages =
                 new HorizonMessages(
                         local,
@@ -165,6 +172,12 @@ public final class ChangeOrder {
     public long knownHorizon(ReplicatedTable table, ConsistencyLevel level) {
         HorizonFinder finder = finders.get(new Feed(table.id(), table.replicas(), level));
         return finder == null ? NO_HORIZON : finder.known();
+    }
+
+    /// Whether a position dates from a wrong clock that has been corrected, so that new changes precede it. Call it after
+    /// [#horizon].
+    public boolean isAbandoned(long time) {
+        return rewinds.isAbandoned(time);
     }
 
     /// Raises this replica's fence to a horizon. A replica must wait for this before it reads changes up to that horizon.

@@ -1,8 +1,11 @@
 package io.helenus.engine.replication.changefeed.horizon;
 
+import io.helenus.engine.cluster.FeatureLevel;
 import io.helenus.engine.error.Callbacks;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// A stored upper bound on the times that this node has issued, seen or closed. After a restart the clock and the fence
@@ -11,17 +14,19 @@ final class ClockLimit {
     private static final long LEAD_MICROS = 1_000_000;
 
     private final HorizonRows rows;
+    private final IntSupplier featureLevel;
     private final Bound written = new Bound(false);
     private final Bound synced = new Bound(true);
-    private HorizonRows.Limit stored = new HorizonRows.Limit(0, 0); // guarded by this
+    private StoredLimit stored = StoredLimit.NONE; // guarded by this
 
-    ClockLimit(HorizonRows rows) {
+    ClockLimit(HorizonRows rows, IntSupplier featureLevel) {
         this.rows = rows;
+        this.featureLevel = featureLevel;
     }
 
     /// Reads the limit from disk. Blocks.
     long load() {
-        HorizonRows.Limit limit = rows.readLimit();
+        StoredLimit limit = rows.readLimit();
         synchronized (this) {
             stored = limit;
         }
@@ -46,12 +51,33 @@ final class ClockLimit {
         return synced.covered;
     }
 
-    /// The next write replaces a limit that a wrong clock has left.
-    synchronized void rewind(ChangeClock clock) {
+    /// The next write replaces a limit that a wrong clock has left. It also stores the abandoned time, so no change is
+    /// acknowledged with a rewound time before that.
+    synchronized void rewind(long from, long to) {
+        replace(stored.rewound(from, to));
+    }
+
+    /// @see StoredLimit#abandoned
+    synchronized List<Long> abandoned() {
+        return stored.abandoned();
+    }
+
+    /// The next write removes the abandoned times up to `until`.
+    synchronized void announced(long until) {
+        replace(stored.announced(until));
+    }
+
+    private void replace(StoredLimit next) {
+        stored = next;
         written.forget();
         synced.forget();
-        // Read last, so that it includes every time that relied on the old limit.
-        stored = new HorizonRows.Limit(Math.min(stored.time(), clock.seen()), stored.timestamp());
+    }
+
+    /// During an upgrade the node may return to a release that cannot read abandoned times.
+    private StoredLimit compatible(StoredLimit limit) {
+        return featureLevel.getAsInt() >= FeatureLevel.SEVEN
+                ? limit
+                : new StoredLimit(limit.time(), limit.timestamp(), List.of());
     }
 
     private final class Bound {
@@ -74,20 +100,22 @@ final class ClockLimit {
 
         private CompletionStage<Void> raise(long time) {
             CompletableFuture<Void> raised;
-            HorizonRows.Limit next;
+            StoredLimit next;
             synchronized (ClockLimit.this) {
                 if (raising != null && time <= raisedTo) {
                     return raising;
                 }
                 long limit = Math.max(stored.time(), time + LEAD_MICROS);
-                next = new HorizonRows.Limit(limit, Math.max(stored.timestamp() + 1, time));
+                next =
+                        new StoredLimit(
+                                limit, Math.max(stored.timestamp() + 1, time), stored.abandoned());
                 stored = next;
                 raisedTo = limit;
                 raised = new CompletableFuture<>();
                 raising = raised;
             }
             Callbacks.whenComplete(
-                    rows.write(next, isSynced),
+                    rows.write(compatible(next), isSynced),
                     (_, failure) -> ended(raised, next.time(), failure));
             return raised;
         }

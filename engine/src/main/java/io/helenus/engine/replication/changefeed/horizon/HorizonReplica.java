@@ -20,6 +20,7 @@ final class HorizonReplica {
     private final ChangeClock clock;
     private final ClockLimit limit;
     private final LoggedTimes logged;
+    private final RewindEvents rewinds;
     private final Holds holds;
     private final SnapshotFence snapshots;
     private final CoordinatorEnvironment environment;
@@ -30,12 +31,14 @@ final class HorizonReplica {
             ChangeClock clock,
             ClockLimit limit,
             LoggedTimes logged,
+            RewindEvents rewinds,
             Holds holds,
             SnapshotFence snapshots,
             CoordinatorEnvironment environment) {
         this.clock = clock;
         this.limit = limit;
         this.logged = logged;
+        this.rewinds = rewinds;
         this.holds = holds;
         this.snapshots = snapshots;
         this.environment = environment;
@@ -70,6 +73,7 @@ final class HorizonReplica {
         clock.observe(logged.latest(clock.seen(), clock.latestPlausible()));
         holds.load();
         snapshots.load();
+        rewinds.start();
         environment.clock().track(clock);
         isLoaded = true;
     }

@@ -40,27 +40,15 @@ record HorizonRows(StorageEngine storage, ReplicaWriter writes) {
     private static final byte[] LIMIT = "change feed limit".getBytes(StandardCharsets.UTF_8);
     private static final byte[] HOLDS = "change feed holds".getBytes(StandardCharsets.UTF_8);
     private static final byte[] FENCES = "change feed fences".getBytes(StandardCharsets.UTF_8);
-    private static final int LIMIT_VERSION = 1;
     private static final int FENCE_VERSION = 1;
-
-    /// @param timestamp of the cell; it grows with every write, while a limit can be rewound
-    record Limit(long time, long timestamp) {}
 
     private record Cell(ByteBuffer value, long timestamp) {}
 
-    Limit readLimit() {
+    StoredLimit readLimit() {
         List<Cell> cells = read(LIMIT);
-        if (cells.isEmpty()) {
-            return new Limit(0, 0);
-        }
-        Cell cell = cells.getFirst();
-        int version = cell.value().get();
-        if (version != LIMIT_VERSION) {
-            throw new IllegalStateException(
-                    "The change feed's clock limit has version %s, must be %s"
-                            .formatted(version, LIMIT_VERSION));
-        }
-        return new Limit(cell.value().getLong(), cell.timestamp());
+        return cells.isEmpty()
+                ? StoredLimit.NONE
+                : StoredLimit.read(cells.getFirst().value(), cells.getFirst().timestamp());
     }
 
     List<HoldEntry> readHolds() {
@@ -90,9 +78,8 @@ record HorizonRows(StorageEngine storage, ReplicaWriter writes) {
         return write(FENCES, id, row(value, epoch), true);
     }
 
-    CompletionStage<Void> write(Limit limit, boolean isSynced) {
-        ByteWriter value = new ByteWriter().writeByte(LIMIT_VERSION).writeLong(limit.time());
-        return write(LIMIT, TABLE.id(), row(value, limit.timestamp()), isSynced);
+    CompletionStage<Void> write(StoredLimit limit, boolean isSynced) {
+        return write(LIMIT, TABLE.id(), row(limit.write(), limit.timestamp()), isSynced);
     }
 
     /// Completes after an fsync.

@@ -1,7 +1,6 @@
 package io.helenus.engine.replication.changefeed.horizon;
 
 import io.helenus.engine.cluster.clock.ClockGuard;
-import io.helenus.engine.cluster.messaging.LogLimiter;
 import io.helenus.engine.cluster.placement.ReplicatedTable;
 import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.error.Callbacks;
@@ -9,15 +8,13 @@ import io.helenus.engine.error.CqlException;
 import io.helenus.engine.replication.changefeed.capture.ChangeCapture;
 import io.helenus.engine.replication.request.CoordinatorEnvironment;
 import io.helenus.engine.replication.request.WriteType;
-import io.helenus.engine.replication.write.MutationBatch;
 import io.helenus.engine.replication.write.WriteCompletion;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.changefeed.ChangeKind;
-import io.helenus.engine.storage.changefeed.ChangeMark;
-import io.helenus.sstable.model.ByteWriter;
-import java.util.HashMap;
-import java.util.Map;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -25,24 +22,23 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Adds a `load` event to every feed when the change clock is rewound, because new changes may then precede the position of a
-/// consumer. The stored limit is lowered only after that, so a restart repeats an unfinished rewind. Any thread.
+/// After a rewind of the change clock, new changes may precede the position of a consumer. This adds a `load` event to every
+/// feed once the abandoned time has passed, so that the event follows all such positions. Any thread.
 final class RewindEvents {
     private static final Logger LOG = LoggerFactory.getLogger(RewindEvents.class);
-    private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long POLL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /// Event times are rounded up to this, so that nodes and retries mostly write the same event.
-    private static final long STEP_MICROS = TimeUnit.MINUTES.toMicros(1);
+    /// A failed attempt can still add an event.
+    private static final long RETRY_NANOS_MAX = TimeUnit.MINUTES.toNanos(2);
 
     private final StorageEngine storage;
     private final ChangeClock clock;
     private final ClockLimit limit;
     private final StampedWrites.Writer writer;
     private final CoordinatorEnvironment environment;
-    private final LogLimiter logged;
-
-    /// By table, the time that its unwritten event must follow. Guarded by this.
-    private final Map<UUID, Long> pending = new HashMap<>(); // never iterated
+    private boolean isPolling; // guarded by this, as the next two
+    private long begunUntil;
+    private int openFeeds;
 
     RewindEvents(
             StorageEngine storage,
@@ -55,95 +51,136 @@ final class RewindEvents {
         this.limit = limit;
         this.writer = writer;
         this.environment = environment;
-        logged = new LogLimiter(environment.nanoTime());
     }
 
-    /// @param abandoned the latest time before the rewind
-    synchronized void record(long abandoned) {
-        for (TableStore table : storage.tables()) {
-            if (table.changeLog() != null) {
-                UUID id = table.name().id();
-                if (!pending.containsKey(id)) {
-                    environment.timer().after(0, () -> attempt(id));
+    /// To be called when the limit is loaded.
+    void start() {
+        clock.whenRewound((from, to) -> {
+            LOG.warn(
+                    "Change feeds continue from the present after a wrong clock, so consumers can miss changes. Each feed gets a load event at {}",
+                    Instant.EPOCH.plus(from, ChronoUnit.MICROS));
+            limit.rewind(from, to);
+            environment.timer().after(0, this::storeLimit);
+            schedule();
+        });
+        schedule();
+    }
+
+    /// Whether a position is so far ahead that it dates from before a rewind.
+    boolean isAbandoned(long time) {
+        long now = Math.max(clock.seen(), environment.clock().micros());
+        return time > now + ClockGuard.FUTURE_MICROS && !limit.abandoned().isEmpty();
+    }
+
+    /// If this fails, the next change repeats it.
+    private void storeLimit() {
+        var _ = limit.sync(clock.seen());
+    }
+
+    private synchronized void schedule() {
+        if (!isPolling && !limit.abandoned().isEmpty()) {
+            isPolling = true;
+            environment.timer().after(POLL_NANOS, this::poll);
+        }
+    }
+
+    private synchronized void poll() {
+        isPolling = false;
+        long now = environment.clock().micros();
+        List<Long> due = limit.abandoned().stream().filter(time -> time < now).toList();
+        if (!due.isEmpty() && due.getLast() > begunUntil) {
+            begunUntil = due.getLast();
+            for (TableStore table : storage.tables()) {
+                if (table.changeLog() != null) {
+                    openFeeds++;
+                    environment.timer().after(0, new Event(table.name().id())::attempt);
                 }
-                pending.merge(id, abandoned, Math::max);
             }
         }
-        finishIfDone();
-    }
-
-    private void attempt(UUID table) {
-        long time = eventTime(table);
-        Callbacks.whenComplete(
-                CompletableFuture.completedStage(table)
-                        .thenComposeAsync(id -> write(id, time), environment.queued()),
-                (_, failure) -> {
-                    if (failure != null && logged.permits("rewind")) {
-                        LOG.warn(
-                                "Cannot add the load event for a corrected clock to the change feed of table {}; retrying. Cause: {}",
-                                table,
-                                Callbacks.cause(failure).getMessage());
-                    }
-                    if (failure != null || !complete(table, time)) {
-                        environment.timer().after(RETRY_NANOS, () -> attempt(table));
-                    }
-                });
-    }
-
-    /// No fence checks the event, so it also has to be ahead of every tolerated clock.
-    private synchronized long eventTime(UUID table) {
-        long now = Math.max(clock.seen(), environment.clock().micros());
-        long after = Math.max(pending.getOrDefault(table, now), now + ClockGuard.FUTURE_MICROS);
-        return (after / STEP_MICROS + 1) * STEP_MICROS;
-    }
-
-    /// @return false if another rewind or a horizon may have passed the event meanwhile
-    private synchronized boolean complete(UUID table, long time) {
-        if (time <= Math.max(pending.getOrDefault(table, 0L), clock.seen())) {
-            return false;
+        if (begunUntil != 0 && openFeeds == 0) {
+            limit.announced(begunUntil);
+            begunUntil = 0;
+            environment.timer().after(0, this::storeLimit);
         }
-        pending.remove(table);
-        finishIfDone();
-        return true;
+        schedule();
     }
 
-    private void finishIfDone() {
-        if (pending.isEmpty()) {
-            limit.rewind(clock);
-            var _ = limit.write(clock.seen());
-        }
+    private synchronized void feedEnded() {
+        openFeeds--;
     }
 
-    /// Writes to the log directly. With a marked mutation, the replicas would reject the time or advance their clocks to it.
-    private CompletionStage<Void> write(UUID id, long time) {
-        ReplicatedTable table = environment.tables().apply(id);
-        TableStore.ChangeLog rows = table == null ? null : table.store().changeLog();
-        ReplicatedTable log =
-                rows == null ? null : environment.tables().apply(rows.store().name().id());
-        if (table == null || rows == null || log == null) {
-            return CompletableFuture.completedStage(null); // the feed was removed
-        }
-        MutationBatch event = ChangeCapture.event(table, ChangeKind.LOAD);
-        MutationBatch batch = new MutationBatch();
-        for (int i = 0; i < event.count(); i++) {
-            ByteWriter mutation = event.mutation(i);
-            int mark = ChangeMark.find(mutation.array(), 0, mutation.length());
-            ChangeMark.stamp(mutation.array(), mark, time, id.getLeastSignificantBits());
-            batch.add(log, rows.rowOf(mutation.array(), 0, mark, mutation.length()));
-        }
-        CompletableFuture<Void> result = new CompletableFuture<>();
-        WriteCompletion end =
-                new WriteCompletion(ConsistencyLevel.QUORUM, WriteType.UNLOGGED_BATCH) {
-                    @Override
-                    protected void written() {
-                        result.complete(null);
-                    }
+    /// The event of one table. Its attempts run one at a time.
+    private final class Event {
+        private final UUID id;
+        private long retryNanos = POLL_NANOS;
+        private boolean isWrittenLocally;
 
-                    @Override
-                    protected void notWritten(CqlException failure) {
-                        result.completeExceptionally(failure);
-                    }
-                };
-        return writer.write(batch, end) ? CompletableFuture.completedStage(null) : result;
+        Event(UUID id) {
+            this.id = id;
+        }
+
+        void attempt() {
+            Callbacks.whenComplete(
+                    submit(ConsistencyLevel.QUORUM),
+                    (_, failure) -> {
+                        if (failure == null) {
+                            feedEnded();
+                        } else {
+                            failed(Callbacks.cause(failure));
+                        }
+                    });
+        }
+
+        /// The consumers of this data centre can read while others are down.
+        private void failed(Throwable cause) {
+            ReplicatedTable table = environment.tables().apply(id);
+            LOG.warn(
+                    "Cannot add the load event for a corrected clock to the change feed of table {}; retrying. Cause: {}",
+                    table == null ? id : table.store(),
+                    cause.getMessage());
+            if (isWrittenLocally || !(cause instanceof CqlException.Unavailable)) {
+                retry();
+                return;
+            }
+            Callbacks.whenComplete(
+                    submit(ConsistencyLevel.LOCAL_QUORUM),
+                    (_, failure) -> {
+                        isWrittenLocally = failure == null;
+                        retry();
+                    });
+        }
+
+        private void retry() {
+            retryNanos = Math.min(2 * retryNanos, RETRY_NANOS_MAX);
+            environment.timer().after(retryNanos, this::attempt);
+        }
+
+        private CompletionStage<Void> submit(ConsistencyLevel level) {
+            return CompletableFuture.completedStage(level)
+                    .thenComposeAsync(this::write, environment.queued());
+        }
+
+        private CompletionStage<Void> write(ConsistencyLevel level) {
+            ReplicatedTable table = environment.tables().apply(id);
+            if (table == null || !table.changeFeed().isEnabled()) {
+                return CompletableFuture.completedStage(null);
+            }
+            environment.clock().requireInSync(); // the event gets its time from the system clock
+            CompletableFuture<Void> result = new CompletableFuture<>();
+            WriteCompletion end =
+                    new WriteCompletion(level, WriteType.UNLOGGED_BATCH) {
+                        @Override
+                        protected void written() {
+                            result.complete(null);
+                        }
+
+                        @Override
+                        protected void notWritten(CqlException failure) {
+                            result.completeExceptionally(failure);
+                        }
+                    };
+            boolean isDone = writer.write(ChangeCapture.event(table, ChangeKind.LOAD), end);
+            return isDone ? CompletableFuture.completedStage(null) : result;
+        }
     }
 }

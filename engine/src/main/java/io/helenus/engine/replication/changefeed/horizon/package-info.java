@@ -4,9 +4,9 @@
 /// | class | job |
 /// |---|---|
 /// | `ChangeOrder` | the entry point |
-/// | `ChangeClock`, `ClockLimit` | the node's hybrid logical clock, fence and open writes; their stored upper bound |
+/// | `ChangeClock`, `ClockLimit`, `StoredLimit` | the node's hybrid logical clock, fence and open writes; their stored upper bound |
 /// | `LoggedTimes` | finds the stored changes beyond that bound |
-/// | `RewindEvents` | tells consumers that the clock was rewound |
+/// | `RewindEvents` | adds `load` events after a rewind of the clock |
 /// | `StampedWrites` | gives plain writes and batches their times |
 /// | `ReplicaFence` | a replica's check of a write against its fence |
 /// | `ChangeHold`, `ChangeHolds`, `Holds`, `HoldEntry` | the hold of an LWT or transaction on its coordinator, on a replica, and as bytes |
@@ -82,7 +82,8 @@
 /// A node rejects a time that is more than a minute ahead of both its wall clock and its change clock. So a wrong clock that
 /// [io.helenus.engine.cluster.clock.ClockGuard] has not detected yet fails that node's own writes, and does not spread. The guard
 /// then rewinds that node's change clock. It does the same on every node that restarts after all clocks were set back by over a
-/// minute. New changes can then precede stored changes and positions, so each rewind adds a `load` event after the abandoned times.
+/// minute. New changes can then precede stored changes and positions, so the node stores the *abandoned* time with its limit, and
+/// adds a `load` event to every feed when that time has passed.
 ///
 /// # Messages
 ///
@@ -110,7 +111,7 @@
 ///
 /// | `row_key` | `cf_id` | value |
 /// |---|---|---|
-/// | `change feed limit` | the id of `system.paxos` | u8 version (1) · i64 limit |
+/// | `change feed limit` | the id of `system.paxos` | u8 version (2 with abandoned times, from feature level 7; else 1) · i64 limit · i64 abandoned times, to the end |
 /// | `change feed holds` | the hold's id | the hold |
 /// | `change feed fences` | the log's id, its second half inverted | u8 version (1) · u128 log id · i64 metadata epoch |
 @NullMarked

@@ -62,6 +62,10 @@ final class RecordPage implements ChangeRead.Monitor {
     SequenceNumber fill(SequenceNumber from) {
         ChangeReader reader = backend.coordinator().changeReader();
         long horizon = reader.horizon(stream.base(backend), ConsistencyLevel.QUORUM);
+        if (backend.coordinator().changeOrder().isAbandoned(from.micros())) {
+            // A stream has no load event. Clients restart at TRIM_HORIZON after this error.
+            throw TableStream.trimmed();
+        }
         if (horizon < from.micros()) { // another coordinator has had a later horizon
             return from;
         }

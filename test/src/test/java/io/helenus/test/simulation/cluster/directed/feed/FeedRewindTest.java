@@ -1,5 +1,6 @@
 package io.helenus.test.simulation.cluster.directed.feed;
 
+import static io.helenus.engine.coordinator.ConsistencyLevel.LOCAL_QUORUM;
 import static io.helenus.engine.coordinator.ConsistencyLevel.QUORUM;
 import static io.helenus.test.simulation.machine.World.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,6 +10,7 @@ import io.helenus.test.simulation.cluster.SimulatedNode;
 import io.helenus.test.simulation.cluster.directed.Directed;
 import io.helenus.test.simulation.cluster.directed.Script;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -23,8 +25,13 @@ final class FeedRewindTest {
 
     /// @return the consumer's position
     private static Object readAndSetBack(Script script, int seconds) {
+        return readAndSetBack(script, Map.of("dc1", 4), seconds);
+    }
+
+    private static Object readAndSetBack(Script script, Map<String, Integer> sizes, int seconds) {
         script.disableHints();
-        script.start(4, "CREATE TABLE fed (k int PRIMARY KEY, v int) WITH cdc = {'enabled': true}");
+        script.start(
+                sizes, "CREATE TABLE fed (k int PRIMARY KEY, v int) WITH cdc = {'enabled': true}");
         script.sleep(seconds * SECOND);
         script.execute(QUORUM, INSERT, 1);
         Object position =
@@ -43,7 +50,9 @@ final class FeedRewindTest {
 
     private static List<Object> operationsSince(Script script, Object position) {
         String query = "SELECT operation() FROM CHANGES OF fed SINCE ?";
-        return script.execute(QUORUM, query, position).stream().map(List::getFirst).toList();
+        return script.execute(script.node(0), LOCAL_QUORUM, query, position).stream()
+                .map(List::getFirst)
+                .toList();
     }
 
     @ParameterizedTest
@@ -55,22 +64,62 @@ final class FeedRewindTest {
         script.sleep((seconds + 90) * SECOND);
         script.stop(script.node(3));
 
-        assertThat(operationsSince(script, position)).containsExactly(expected);
+        assertThat(operationsSince(script, position)).containsOnly(expected);
     }
 
     @Test
     void anUnwrittenEventSurvivesARestart(Script script) {
         Object position = readAndSetBack(script, 200);
-        try (var _ = script.faults.drop(Verb.WRITE)) {
-            useFeed(script);
-            useFeed(script);
-            script.nodes().forEach(SimulatedNode::losePower);
-        }
-        script.startAll();
         useFeed(script);
+        for (int restart = 0; restart < 2; restart++) {
+            script.nodes().forEach(SimulatedNode::losePower);
+            script.sleep(300 * SECOND);
+            script.startAll();
+            useFeed(script);
+            script.sleep(10 * SECOND);
+
+            assertThat(operationsSince(script, position))
+                    .containsOnly("load")
+                    .hasSameSizeAs(script.nodes());
+        }
+    }
+
+    @Test
+    void aDataCentreGetsTheEventWhileTheOtherIsDown(Script script) {
+        Object position = readAndSetBack(script, Map.of("dc1", 3, "dc2", 3), 150);
+        useFeed(script);
+        String where = "SELECT data_center FROM system.local";
+        Object local = script.value(script.node(0), QUORUM, where);
+        script.nodes().stream()
+                .filter(node -> !script.value(node, QUORUM, where).equals(local))
+                .toList()
+                .forEach(script::stop);
         script.sleep(300 * SECOND);
 
-        assertThat(operationsSince(script, position)).containsOnly("load");
+        assertThat(operationsSince(script, position)).containsExactly("load", "load", "load");
+    }
+
+    @Test
+    void restartsAfterTheEventKeepTheOrder(Script script) {
+        Object position = readAndSetBack(script, 75);
+        for (int v = 0; v < 40; v++) {
+            useFeed(script);
+            script.node(v % 4).kill();
+            script.startAll();
+            script.execute(QUORUM, INSERT, v);
+        }
+
+        List<Object> operations = operationsSince(script, position);
+        assertThat(
+                        script
+                                .execute(QUORUM, "SELECT v FROM CHANGES OF fed SINCE ?", position)
+                                .stream()
+                                .skip(operations.lastIndexOf("load") + 1)
+                                .map(row -> (Integer) row.getFirst())
+                                .toList())
+                .hasSizeGreaterThan(20)
+                .isSorted()
+                .endsWith(39);
     }
 
     @Test
@@ -86,7 +135,7 @@ final class FeedRewindTest {
                             QUORUM,
                             "SELECT position() FROM CHANGES OF fed SINCE now() WITH HEARTBEAT");
         }
-        script.sleep(120 * SECOND);
+        script.sleep(150 * SECOND);
 
         assertThat(operationsSince(script, position)).containsOnly("load");
     }
