@@ -174,10 +174,17 @@ public final class ChangeOrder {
         return finder == null ? NO_HORIZON : finder.known();
     }
 
-    /// Whether a position dates from a wrong clock that has been corrected, so that new changes precede it. Call it after
-    /// [#horizon].
-    public boolean isAbandoned(long time) {
-        return rewinds.isAbandoned(time);
+    /// The latest change time that this node has issued or seen.
+    public long seen() {
+        return clock.seen();
+    }
+
+    /// Whether a position dates from a wrong clock that has been corrected, so that new changes precede it.
+    ///
+    /// @param horizon found at `QUORUM` after the position was received
+    /// @param seenBefore the result of [#seen] before that; a horizon that has not passed it is old or held back
+    public boolean isAbandoned(long position, long horizon, long seenBefore) {
+        return horizon > seenBefore && rewinds.isAbandoned(position);
     }
 
     /// Raises this replica's fence to a horizon. A replica must wait for this before it reads changes up to that horizon.

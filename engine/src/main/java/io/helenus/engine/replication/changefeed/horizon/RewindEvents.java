@@ -66,10 +66,11 @@ final class RewindEvents {
         schedule();
     }
 
-    /// Whether a position is so far ahead that it dates from before a rewind.
-    boolean isAbandoned(long time) {
-        long now = Math.max(clock.seen(), environment.clock().micros());
-        return time > now + ClockGuard.FUTURE_MICROS && !limit.abandoned().isEmpty();
+    /// The round for a horizon advances the clock to every earlier position. The margin allows for a slow round with skewed clocks.
+    boolean isAbandoned(long position) {
+        long leadMicros = position - (clock.seen() + 1);
+        return leadMicros > ClockGuard.FUTURE_MICROS
+                || leadMicros > 0 && !limit.abandoned().isEmpty();
     }
 
     /// If this fails, the next change repeats it.

@@ -2,6 +2,7 @@ package io.helenus.engine.server.dynamodb.stream;
 
 import io.helenus.engine.cluster.placement.ReplicatedTable;
 import io.helenus.engine.coordinator.ConsistencyLevel;
+import io.helenus.engine.replication.changefeed.horizon.ChangeOrder;
 import io.helenus.engine.replication.changefeed.read.ChangeQuery;
 import io.helenus.engine.replication.changefeed.read.ChangeRead;
 import io.helenus.engine.replication.changefeed.read.ChangeReader;
@@ -61,8 +62,10 @@ final class RecordPage implements ChangeRead.Monitor {
     /// @return where the next page begins
     SequenceNumber fill(SequenceNumber from) {
         ChangeReader reader = backend.coordinator().changeReader();
+        ChangeOrder order = backend.coordinator().changeOrder();
+        long seen = order.seen();
         long horizon = reader.horizon(stream.base(backend), ConsistencyLevel.QUORUM);
-        if (backend.coordinator().changeOrder().isAbandoned(from.micros())) {
+        if (order.isAbandoned(from.micros(), horizon, seen)) {
             // A stream has no load event. Clients restart at TRIM_HORIZON after this error.
             throw TableStream.trimmed();
         }

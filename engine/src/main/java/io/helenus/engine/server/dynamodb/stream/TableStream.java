@@ -82,10 +82,12 @@ record TableStream(ItemTable table, String label, String viewType, int shards) {
     /// @throws ApiException if records after the position may have been trimmed
     SequenceNumber resolve(SequenceNumber position, long nowMicros) {
         if (position.micros() == start().micros()) {
-            return new SequenceNumber(
-                    Math.max(position.micros(), feed().startMicros(nowMicros)), 0);
+            return new SequenceNumber(Math.max(0, feed().startMicros(nowMicros)), 0);
         }
-        if (position.isBefore(start()) || !feed().retains(position.micros(), nowMicros)) {
+        // Records can precede the start if the stream was enabled while the clocks were ahead.
+        boolean isExpired = position.micros() < feed().oldestRetainedMicros(nowMicros);
+        if (isExpired && position.isBefore(start())
+                || !feed().retains(position.micros(), nowMicros)) {
             throw trimmed();
         }
         return position;

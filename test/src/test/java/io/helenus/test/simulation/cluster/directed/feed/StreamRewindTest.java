@@ -15,6 +15,8 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// All nodes restart with their clocks set back, so that the iterators of a DynamoDB stream are in the future.
 @Tag("ci")
@@ -28,9 +30,10 @@ final class StreamRewindTest {
     private static final String PUT = "PutItem {'TableName':'items','Item':{'p':{'S':'%s'}}}";
     private static final String RECORDS = "GetRecords {'ShardIterator':'%s'}";
 
-    @Test
-    void aLargeCorrectionTrimsEarlierIterators(Script script) {
-        List<String> earlier = openAndSetBack(script, 100);
+    @ParameterizedTest
+    @CsvSource({"100, 0", "100, 55", "400, 0"})
+    void aLargeCorrectionTrimsEarlierIterators(int seconds, int lagSeconds, Script script) {
+        List<String> earlier = openAndSetBack(script, seconds, lagSeconds);
         call(script, PUT.formatted("new"));
 
         assertThat(earlier)
@@ -42,18 +45,20 @@ final class StreamRewindTest {
 
     @Test
     void aSmallCorrectionKeepsEarlierIterators(Script script) {
-        List<String> earlier = openAndSetBack(script, 50);
+        List<String> earlier = openAndSetBack(script, 50, 0);
         call(script, PUT.formatted("new"));
 
         assertThat(keys(script, earlier)).containsExactly("new");
     }
 
     /// @return an iterator for the end of each shard, from before the correction
-    private static List<String> openAndSetBack(Script script, int seconds) {
+    private static List<String> openAndSetBack(Script script, int seconds, int lagSeconds) {
         script.start(3);
-        call(script, CREATE);
         script.sleep(seconds * SECOND);
+        call(script, CREATE);
         List<String> iterators = iterators(script, "LATEST");
+        script.sleep(lagSeconds * SECOND);
+        assertThat(keys(script, iterators)).isEmpty(); // as a consumer that is further ahead
         script.nodes().forEach(SimulatedNode::kill);
         script.nodes().forEach(node -> node.host.setClockError(-seconds * SECOND));
         script.startAll();
