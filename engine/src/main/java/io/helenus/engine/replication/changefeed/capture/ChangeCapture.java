@@ -8,6 +8,7 @@ import io.helenus.engine.replication.read.ReadCommand;
 import io.helenus.engine.replication.read.RowAccess;
 import io.helenus.engine.replication.write.MutationBatch;
 import io.helenus.engine.schema.options.ChangeFeedOption;
+import io.helenus.engine.storage.changefeed.ChangeId;
 import io.helenus.engine.storage.changefeed.ChangeKind;
 import io.helenus.engine.storage.changefeed.ChangeLogWriter;
 import io.helenus.engine.storage.changefeed.ChangeMark;
@@ -27,6 +28,9 @@ import org.slf4j.LoggerFactory;
 
 /// Appends unstamped change marks to the mutations of tables that have a change feed, and leaves the others alone.
 public final class ChangeCapture {
+    /// Older releases would reject a new kind, so the index tells the two causes of a `load` event apart.
+    private static final int REWIND_INDEX = 1;
+
     private static final Logger LOG = LoggerFactory.getLogger(ChangeCapture.class);
 
     /// Left free in a commit log record, for its header and a Paxos commit marker with the longest partition key.
@@ -134,6 +138,19 @@ public final class ChangeCapture {
     /// The mutations that record an event. They have the same index, so a consumer sees it once. They name no column, so the
     /// incarnation serves as their epoch.
     public static MutationBatch event(ReplicatedTable table, ChangeKind kind) {
+        return event(table, kind, 0);
+    }
+
+    /// The `load` event that follows a rewind of the change clock.
+    public static MutationBatch rewindEvent(ReplicatedTable table) {
+        return event(table, ChangeKind.LOAD, REWIND_INDEX);
+    }
+
+    public static boolean isRewindEvent(ChangeKind kind, ChangeId id) {
+        return kind == ChangeKind.LOAD && id.index() == REWIND_INDEX;
+    }
+
+    private static MutationBatch event(ReplicatedTable table, ChangeKind kind, int index) {
         MutationBatch batch = new MutationBatch();
         for (long token : eventTokens(table.replicas())) {
             byte[] key = ChangeStreams.partitionKey(token);
@@ -141,7 +158,7 @@ public final class ChangeCapture {
                     new MutationWriter(new ByteWriter())
                             .begin(table.incarnation(), token, key, 0, key.length)
                             .finish();
-            ChangeMark.append(mutation, 0, Details.of(kind));
+            ChangeMark.append(mutation, index, Details.of(kind));
             batch.add(table, mutation);
         }
         return batch;

@@ -11,7 +11,6 @@ import io.helenus.engine.replication.request.WriteType;
 import io.helenus.engine.replication.write.WriteCompletion;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.TableStore;
-import io.helenus.engine.storage.changefeed.ChangeKind;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -180,7 +179,7 @@ final class RewindEvents {
                             result.completeExceptionally(failure);
                         }
                     };
-            boolean isDone = writer.write(ChangeCapture.event(table, ChangeKind.LOAD), end);
+            boolean isDone = writer.write(ChangeCapture.rewindEvent(table), end);
             return isDone ? CompletableFuture.completedStage(null) : result;
         }
     }

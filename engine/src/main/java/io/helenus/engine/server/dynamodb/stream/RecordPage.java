@@ -2,6 +2,7 @@ package io.helenus.engine.server.dynamodb.stream;
 
 import io.helenus.engine.cluster.placement.ReplicatedTable;
 import io.helenus.engine.coordinator.ConsistencyLevel;
+import io.helenus.engine.replication.changefeed.capture.ChangeCapture;
 import io.helenus.engine.replication.changefeed.horizon.ChangeOrder;
 import io.helenus.engine.replication.changefeed.read.ChangeQuery;
 import io.helenus.engine.replication.changefeed.read.ChangeRead;
@@ -59,14 +60,15 @@ final class RecordPage implements ChangeRead.Monitor {
         this.out = out;
     }
 
+    /// @param restartMicros see [ShardIterator#restartMicros]
     /// @return where the next page begins
-    SequenceNumber fill(SequenceNumber from) {
+    SequenceNumber fill(SequenceNumber from, long restartMicros) {
         ChangeReader reader = backend.coordinator().changeReader();
         ChangeOrder order = backend.coordinator().changeOrder();
         long seen = order.seen();
         long horizon = reader.horizon(stream.base(backend), ConsistencyLevel.QUORUM);
         if (order.isAbandoned(from.micros(), horizon, seen)) {
-            // A stream has no load event. Clients restart at TRIM_HORIZON after this error.
+            // The consumer would get empty pages until the rewind event.
             throw TableStream.trimmed();
         }
         if (horizon < from.micros()) { // another coordinator has had a later horizon
@@ -76,13 +78,14 @@ final class RecordPage implements ChangeRead.Monitor {
         var query = new ChangeQuery(stream.tokens(shard), ChangeId.first(from.micros()), horizon);
         ReplicatedTable log = stream.log(backend);
         try (ChangeRead read = reader.read(log, query, ConsistencyLevel.QUORUM, limit, this)) {
-            SequenceNumber next = addChanges(read, from, horizon);
+            SequenceNumber next = addChanges(read, from, horizon, restartMicros);
             checkpoint(next.micros());
             return next;
         }
     }
 
-    private SequenceNumber addChanges(ChangeRead read, SequenceNumber from, long horizon) {
+    private SequenceNumber addChanges(
+            ChangeRead read, SequenceNumber from, long horizon, long restartMicros) {
         SequenceNumber at = new SequenceNumber(from.micros(), 0);
         int changes = 0;
         for (ChangeRecord change = read.next(); change != null; change = read.next()) {
@@ -92,6 +95,12 @@ final class RecordPage implements ChangeRead.Monitor {
                 if (++changes > CHANGES_MAX) {
                     return at;
                 }
+            }
+            if (micros > restartMicros && ChangeCapture.isRewindEvent(change.kind(), read.id())) {
+                if (records == 0) { // the only way in which the API reports missed records
+                    throw TableStream.trimmed();
+                }
+                return at;
             }
             boolean isExpiry = ItemExpiry.isExpiry(change.transactionId());
             for (ItemChange item : ItemChange.of(change, stream.table().itemColumn().id())) {

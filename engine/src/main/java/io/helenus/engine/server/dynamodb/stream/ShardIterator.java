@@ -16,9 +16,11 @@ import org.jspecify.annotations.Nullable;
 /// A consumer's position; the package describes its text.
 ///
 /// @param next the least sequence number that has not been returned
-record ShardIterator(String arn, int shard, SequenceNumber next, long issuedMicros) {
+/// @param restartMicros when the consumer began at `TRIM_HORIZON`, or 0; it passes the clock rewinds before that
+record ShardIterator(
+        String arn, int shard, SequenceNumber next, long issuedMicros, long restartMicros) {
     private static final String SEPARATOR = "|1|";
-    private static final int FIELD_BYTES = 2 * (Integer.BYTES + Long.BYTES);
+    private static final int FIELD_BYTES = 2 * Integer.BYTES + 3 * Long.BYTES;
     private static final long LIFETIME_MILLIS = TimeUnit.MINUTES.toMillis(15);
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("EEE MMM dd HH:mm:ss 'UTC' yyyy", Locale.US)
@@ -53,6 +55,7 @@ record ShardIterator(String arn, int shard, SequenceNumber next, long issuedMicr
                     text.substring(0, at),
                     in.getInt(),
                     new SequenceNumber(in.getLong(), in.getInt()),
+                    in.getLong(),
                     in.getLong());
         } catch (IllegalArgumentException | BufferUnderflowException _) {
             return null;
@@ -62,6 +65,7 @@ record ShardIterator(String arn, int shard, SequenceNumber next, long issuedMicr
     String encode() {
         ByteBuffer out = ByteBuffer.allocate(FIELD_BYTES + Integer.BYTES);
         out.putInt(shard).putLong(next.micros()).putInt(next.ordinal()).putLong(issuedMicros);
+        out.putLong(restartMicros);
         CRC32C checksum = new CRC32C();
         checksum.update(arn.getBytes(StandardCharsets.UTF_8));
         checksum.update(out.array(), 0, FIELD_BYTES);

@@ -147,7 +147,13 @@ public final class StreamOperations {
             SequenceNumber _ = stream.resolve(given, now());
             position = type.equals("AT_SEQUENCE_NUMBER") ? given : given.next();
         }
-        out.put("ShardIterator", new ShardIterator(arn, shard, position, now()).encode());
+        long restartMicros =
+                position.micros() == stream.start().micros()
+                        ? Math.max(now(), backend.coordinator().changeOrder().seen())
+                        : 0;
+        out.put(
+                "ShardIterator",
+                new ShardIterator(arn, shard, position, now(), restartMicros).encode());
     }
 
     /// An unfinished write holds the horizon back, possibly before writes that have been acknowledged. So this waits
@@ -183,11 +189,12 @@ public final class StreamOperations {
         out.beginArray("Records");
         SequenceNumber next =
                 new RecordPage(backend, stream, shard, call.region(), limit, out)
-                        .fill(stream.resolve(iterator.next(), now()));
+                        .fill(stream.resolve(iterator.next(), now()), iterator.restartMicros());
         out.endArray();
         out.put(
                 "NextShardIterator",
-                new ShardIterator(iterator.arn(), shard, next, now()).encode());
+                new ShardIterator(iterator.arn(), shard, next, now(), iterator.restartMicros())
+                        .encode());
     }
 
     private void admit(Call call, TableStream stream, int shard) {

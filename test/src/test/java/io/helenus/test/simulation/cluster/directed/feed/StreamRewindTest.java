@@ -44,6 +44,23 @@ final class StreamRewindTest {
     }
 
     @Test
+    void aConsumerThatReturnsAfterTheRepeatedPeriodGetsTheError(Script script) {
+        List<String> earlier = openAndSetBack(script, 100, 0);
+        call(script, PUT.formatted("missed"));
+        script.sleep(200 * SECOND);
+        List<String> latest = iterators(script, "LATEST");
+        call(script, PUT.formatted("later"));
+
+        assertThat(earlier)
+                .map(iterator -> send(script, RECORDS.formatted(iterator)).toString())
+                .isNotEmpty()
+                .allMatch(response -> response.contains("TrimmedDataAccessException"));
+        assertThat(keys(script, latest)).containsExactly("later");
+        assertThat(keys(script, iterators(script, "TRIM_HORIZON")))
+                .containsExactlyInAnyOrder("missed", "later");
+    }
+
+    @Test
     void aSmallCorrectionKeepsEarlierIterators(Script script) {
         List<String> earlier = openAndSetBack(script, 50, 0);
         call(script, PUT.formatted("new"));
