@@ -60,9 +60,11 @@ final class RecordPage implements ChangeRead.Monitor {
         this.out = out;
     }
 
-    /// @param restartMicros see [ShardIterator#restartMicros]
-    /// @return where the next page begins
-    SequenceNumber fill(SequenceNumber from, long restartMicros) {
+    /// @return the iterator of the next page
+    ShardIterator fill(ShardIterator iterator) {
+        long now = backend.wallMicros().getAsLong();
+        SequenceNumber from = stream.resolve(iterator.next(), now);
+        long restartMicros = iterator.restartMicros();
         ChangeReader reader = backend.coordinator().changeReader();
         ChangeOrder order = backend.coordinator().changeOrder();
         long seen = order.seen();
@@ -72,7 +74,11 @@ final class RecordPage implements ChangeRead.Monitor {
             throw TableStream.trimmed();
         }
         if (horizon < from.micros()) { // another coordinator has had a later horizon
-            return from;
+            // Unresolved, because the oldest retained position would soon expire.
+            return new ShardIterator(iterator.arn(), shard, iterator.next(), now, restartMicros);
+        }
+        if (stream.isStart(iterator.next())) {
+            restartMicros = horizon;
         }
         verifiedMicros = from.micros();
         var query = new ChangeQuery(stream.tokens(shard), ChangeId.first(from.micros()), horizon);
@@ -80,7 +86,25 @@ final class RecordPage implements ChangeRead.Monitor {
         try (ChangeRead read = reader.read(log, query, ConsistencyLevel.QUORUM, limit, this)) {
             SequenceNumber next = addChanges(read, from, horizon, restartMicros);
             checkpoint(next.micros());
-            return next;
+            return new ShardIterator(iterator.arn(), shard, next, now, restartMicros);
+        }
+    }
+
+    /// @throws ApiException unless the shard has a change with this time
+    void requireChangeAt(long micros) {
+        ChangeReader reader = backend.coordinator().changeReader();
+        if (reader.horizon(stream.base(backend), ConsistencyLevel.QUORUM) < micros) {
+            throw ApiException.internal(
+                    "The stream of table %s has not reached the sequence number. Retry the request"
+                            .formatted(stream.table().name()));
+        }
+        verifiedMicros = micros;
+        var query = new ChangeQuery(stream.tokens(shard), ChangeId.first(micros), micros);
+        try (ChangeRead read =
+                reader.read(stream.log(backend), query, ConsistencyLevel.QUORUM, 1, this)) {
+            if (read.next() == null) {
+                throw TableStream.trimmed();
+            }
         }
     }
 

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// A consumer's position; the package describes its text.
 ///
 /// @param next the least sequence number that has not been returned
-/// @param restartMicros when the consumer began at `TRIM_HORIZON`, or 0; it passes the clock rewinds before that
+/// @param restartMicros the horizon of the first page from `TRIM_HORIZON`, or 0; the consumer passes the clock rewinds up to it
 record ShardIterator(
         String arn, int shard, SequenceNumber next, long issuedMicros, long restartMicros) {
     private static final String SEPARATOR = "|1|";

@@ -141,19 +141,19 @@ public final class StreamOperations {
             position = type.equals("LATEST") ? latest(stream) : stream.start();
         } else {
             SequenceNumber given = SequenceNumber.parse(number);
-            if (given == null || given.micros() > now() + TableStream.SKEW_MICROS_MAX) {
+            if (given == null
+                    || !stream.isStart(given)
+                            && given.micros() > now() + TableStream.SKEW_MICROS_MAX) {
                 throw ApiException.validation("Invalid SequenceNumber for the shard");
             }
             SequenceNumber _ = stream.resolve(given, now());
+            if (given.isBefore(stream.start())) { // usually a number of an earlier stream
+                new RecordPage(backend, stream, shard, call.region(), 1, out)
+                        .requireChangeAt(given.micros());
+            }
             position = type.equals("AT_SEQUENCE_NUMBER") ? given : given.next();
         }
-        long restartMicros =
-                position.micros() == stream.start().micros()
-                        ? Math.max(now(), backend.coordinator().changeOrder().seen())
-                        : 0;
-        out.put(
-                "ShardIterator",
-                new ShardIterator(arn, shard, position, now(), restartMicros).encode());
+        out.put("ShardIterator", new ShardIterator(arn, shard, position, now(), 0).encode());
     }
 
     /// An unfinished write holds the horizon back, possibly before writes that have been acknowledged. So this waits
@@ -187,14 +187,10 @@ public final class StreamOperations {
         int shard = iterator.shard();
         admit(call, stream, shard);
         out.beginArray("Records");
-        SequenceNumber next =
-                new RecordPage(backend, stream, shard, call.region(), limit, out)
-                        .fill(stream.resolve(iterator.next(), now()), iterator.restartMicros());
+        ShardIterator next =
+                new RecordPage(backend, stream, shard, call.region(), limit, out).fill(iterator);
         out.endArray();
-        out.put(
-                "NextShardIterator",
-                new ShardIterator(iterator.arn(), shard, next, now(), iterator.restartMicros())
-                        .encode());
+        out.put("NextShardIterator", next.encode());
     }
 
     private void admit(Call call, TableStream stream, int shard) {

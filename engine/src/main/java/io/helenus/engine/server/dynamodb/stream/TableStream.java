@@ -77,11 +77,15 @@ record TableStream(ItemTable table, String label, String viewType, int shards) {
         return new SequenceNumber(Math.max(0, feed().enabledMicros() - SKEW_MICROS_MAX), 0);
     }
 
+    boolean isStart(SequenceNumber position) {
+        return position.micros() == start().micros();
+    }
+
     /// Where a read from a position begins.
     ///
     /// @throws ApiException if records after the position may have been trimmed
     SequenceNumber resolve(SequenceNumber position, long nowMicros) {
-        if (position.micros() == start().micros()) {
+        if (isStart(position)) {
             return new SequenceNumber(Math.max(0, feed().startMicros(nowMicros)), 0);
         }
         // Records can precede the start if the stream was enabled while the clocks were ahead.

@@ -19,7 +19,7 @@
 /// change time in 17 digits, and in 7 digits the number of the shard's earlier records with that time.
 ///
 /// An iterator is the stream's ARN, `|1|`, and in Base64: i32 shard · i64 time · i32 ordinal · i64 time of issue ·
-/// i64 time at which its consumer began at `TRIM_HORIZON`, or 0 ·
+/// i64 horizon of the first page from `TRIM_HORIZON`, or 0 ·
 /// u32 CRC32C of the ARN and these fields. Integers are big-endian, and times are microseconds since 1970. An iterator
 /// grants no access, so it is not signed.
 @NullMarked
