@@ -56,15 +56,16 @@ final class FeedRewindTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"50, insert", "80, load", "110, load", "400, load"})
-    void aConsumerGetsTheNextWriteOrALoadEvent(int seconds, String expected, Script script) {
+    @CsvSource({"50, insert, 1", "80, load, 4", "110, load, 4", "400, load, 4"})
+    void aConsumerGetsTheNextWriteOrALoadEvent(
+            int seconds, String expected, int count, Script script) {
         Object position = readAndSetBack(script, seconds);
         useFeed(script);
         script.execute(QUORUM, INSERT, 2);
         script.sleep((seconds + 90) * SECOND);
         script.stop(script.node(3));
 
-        assertThat(operationsSince(script, position)).containsOnly(expected);
+        assertThat(operationsSince(script, position)).containsOnly(expected).hasSize(count);
     }
 
     @Test
