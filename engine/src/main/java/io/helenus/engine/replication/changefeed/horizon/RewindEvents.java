@@ -11,6 +11,7 @@ import io.helenus.engine.replication.request.WriteType;
 import io.helenus.engine.replication.write.WriteCompletion;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.TableStore;
+import io.helenus.engine.util.background.Backoff;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -28,7 +29,7 @@ final class RewindEvents {
     private static final long POLL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /// A failed attempt can still add an event.
-    private static final long RETRY_NANOS_MAX = TimeUnit.MINUTES.toNanos(2);
+    private static final Backoff RETRY = Backoff.ofMillis(2_000, 120_000);
 
     private final StorageEngine storage;
     private final ChangeClock clock;
@@ -112,7 +113,7 @@ final class RewindEvents {
     /// The event of one table. Its attempts run one at a time.
     private final class Event {
         private final UUID id;
-        private long retryNanos = POLL_NANOS;
+        private int retries;
         private boolean isWrittenLocally;
 
         Event(UUID id) {
@@ -151,8 +152,7 @@ final class RewindEvents {
         }
 
         private void retry() {
-            retryNanos = Math.min(2 * retryNanos, RETRY_NANOS_MAX);
-            environment.timer().after(retryNanos, this::attempt);
+            environment.timer().after(RETRY.nanos(retries++), this::attempt);
         }
 
         private CompletionStage<Void> submit(ConsistencyLevel level) {
