@@ -6,7 +6,10 @@ import io.helenus.engine.storage.memtable.MemtableCursor;
 import io.helenus.engine.storage.memtable.MemtablePrefetcher;
 import io.helenus.engine.storage.memtable.MemtableReaders;
 import io.helenus.engine.storage.memtable.MemtableRow;
+import io.helenus.engine.storage.read.ReadWork;
 import io.helenus.engine.storage.read.ScanMemory;
+import io.helenus.engine.util.shortcut.Shortcut;
+import io.helenus.engine.util.shortcut.Shortcuts;
 import io.helenus.sstable.file.ReadBuffer;
 import io.helenus.sstable.file.SSTableCursor;
 import io.helenus.sstable.file.SSTablePoint;
@@ -31,6 +34,8 @@ public final class ReadContext implements AutoCloseable {
     private final ViewPins pins;
     private final MemtableReaders readers;
     final ScanMemory scanMemory;
+    private final Shortcuts shortcuts;
+    private final ReadWork work = new ReadWork();
     final Consumer<TableFile> onRead = this::noteLook;
     private final ReadBuffer buffer = new ReadBuffer();
     private final List<ReadView> freeViews = new ArrayList<>();
@@ -49,11 +54,21 @@ public final class ReadContext implements AutoCloseable {
     private int looks;
     private @Nullable Set<Long> generations;
 
-    ReadContext(ViewPins pins, MemtableReaders readers, ScanMemory scanMemory) {
+    ReadContext(
+            ViewPins pins, MemtableReaders readers, ScanMemory scanMemory, Shortcuts shortcuts) {
         this.pins = pins;
         this.readers = readers;
         this.scanMemory = scanMemory;
+        this.shortcuts = shortcuts;
         pinning = new MemtableCursor(readers);
+    }
+
+    public boolean uses(Shortcut shortcut) {
+        return shortcuts.isEnabled(shortcut);
+    }
+
+    public ReadWork work() {
+        return work;
     }
 
     ReadView open(TableStore table) {
@@ -169,6 +184,7 @@ public final class ReadContext implements AutoCloseable {
             List<SSTableCursor> sstableCursors,
             @Nullable MergeCursor merge) {
         if (merge != null) {
+            work.addEntries(merge.takeSteps());
             merge.close();
             freeMergeCursors.add(merge);
         }

@@ -271,6 +271,7 @@ public final class ReadView implements AutoCloseable {
         if (count >= MANY_SOURCES) {
             reservation().coverCursors(ScanMemory.heldBytes(view().sstables, count));
         }
+        context.work().addCursors(count);
         walk.onLargeEntry(onLargeRow);
         walk.open(sources, count, reversed);
         RowCursor limited = mode == ReadMode.CACHED ? walk.limitSteps(LOOP_STEPS_MAX) : walk;
@@ -424,11 +425,13 @@ public final class ReadView implements AutoCloseable {
             missing.requirePresent(token, token);
         }
         out.clear();
+        context.work().addCursors(from.memtables.length);
         for (int i = 0; i < from.memtables.length; i++) {
             Memtable memtable = from.memtables[i].memtable();
             MemtableRow found = context.memtableRow(i); // the result refers to it
             memtable.readRow(key, offset, length, found, context.pinning());
             if (found.isFound()) {
+                context.work().addEntries(1);
                 out.add(found.valueArray(), 0, found.valueLength());
             }
             out.addDeletion(found.deletionTimestamp(), found.deletionTime());
@@ -469,8 +472,10 @@ public final class ReadView implements AutoCloseable {
             return;
         }
         SSTablePoint point = context.point;
+        context.work().addCursors(1);
         try {
             if (point.seekExact(sstable.reader(), key, offset, length, mode)) {
+                context.work().addEntries(1);
                 if (point.isTransient()) {
                     out.addCopy(point.valueArray(), point.valueOffset(), point.valueLength());
                 } else {

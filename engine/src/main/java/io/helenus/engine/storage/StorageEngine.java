@@ -25,6 +25,7 @@ import io.helenus.engine.storage.read.ScanMemory;
 import io.helenus.engine.storage.write.ArrivalMarks;
 import io.helenus.engine.storage.write.LogOrigin;
 import io.helenus.engine.storage.write.WriteRefusals;
+import io.helenus.engine.util.shortcut.Shortcuts;
 import io.helenus.engine.util.throttle.StoragePacer;
 import io.helenus.sstable.cache.BlockCache;
 import io.helenus.sstable.file.CorruptSSTableException;
@@ -71,6 +72,7 @@ public final class StorageEngine implements AutoCloseable {
     private final FlushScheduler flushes;
     private final StoragePacer pacer;
     private final WriteRefusals refusals = new WriteRefusals();
+    private final Shortcuts shortcuts = new Shortcuts();
     private final LoggedWrites writes;
     private final List<Consumer<WriteBatch>> syncedWriteObservers = new CopyOnWriteArrayList<>();
     private final StorageResources resources;
@@ -367,7 +369,12 @@ public final class StorageEngine implements AutoCloseable {
 
     /// For one thread.
     public ReadContext newReadContext() {
-        return new ReadContext(resources.pins(), resources.readers(), scanMemory);
+        return new ReadContext(resources.pins(), resources.readers(), scanMemory, shortcuts);
+    }
+
+    /// Internal: lets tests switch the node's optimizations off.
+    public Shortcuts shortcuts() {
+        return shortcuts;
     }
 
     /// From now on damage is reported to a healer. It has to look for earlier damage itself.

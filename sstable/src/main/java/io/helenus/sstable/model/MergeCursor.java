@@ -70,7 +70,8 @@ public final class MergeCursor extends AbstractCursor {
     private final ByteWriter deletedColumn = new ByteWriter();
     private long columnDeletedTo = NO_DELETION;
 
-    private long stepsLeft;
+    private long steps;
+    private long stepsMax;
 
     private @Nullable LongConsumer largeEntryListener;
     private boolean hasSeenLargeEntry;
@@ -107,7 +108,7 @@ public final class MergeCursor extends AbstractCursor {
         afterTimestamp = NO_DELETION;
         rowDeletedTo = NO_DELETION;
         columnDeletedTo = NO_DELETION;
-        stepsLeft = Long.MAX_VALUE;
+        stepsMax = Long.MAX_VALUE;
         spelling.reset();
         return this;
     }
@@ -122,9 +123,16 @@ public final class MergeCursor extends AbstractCursor {
 
     /// Makes the walk end with a [BlockNotCachedException] after so many steps of its sources, those
     /// over shadowed entries included: for threads that have to be free again soon.
-    public MergeCursor limitSteps(long steps) {
-        stepsLeft = steps;
+    public MergeCursor limitSteps(long more) {
+        stepsMax = steps + more;
         return this;
+    }
+
+    /// The steps of its sources since the last call. Call it between walks.
+    public long takeSteps() {
+        long taken = steps;
+        steps = 0;
+        return taken;
     }
 
     @Override
@@ -210,7 +218,7 @@ public final class MergeCursor extends AbstractCursor {
 
     /// @return whether the source has come to another item
     private boolean move(Source source) {
-        if (--stepsLeft < 0) {
+        if (++steps > stepsMax) {
             throw BlockNotCachedException.INSTANCE;
         }
         boolean wasCovered = source.isCovered;
