@@ -24,11 +24,14 @@ public final class MessagingVersion {
     /// Adds the messages of feature level 7.
     public static final int V8 = 8;
 
+    /// Adds the selected elements and the limit per partition to a read.
+    public static final int V9 = 9;
+
     /// The oldest version that this release supports.
     public static final int OLDEST = V2;
 
     /// The newest version that this release supports.
-    public static final int CURRENT = V8;
+    public static final int CURRENT = V9;
 
     private MessagingVersion() {}
 
