@@ -397,6 +397,17 @@ public final class ReadView implements AutoCloseable {
         }
     }
 
+    /// Pins a partition as a cursor does, unless it is pinned. Within one [#view], each write to it raises the result.
+    public long pinPartition(byte[] key, int length) {
+        long sequences = 0;
+        for (int i = 0; i < view().memtables.length; i++) {
+            MemtableCursor holder = memtableCursor(holders, i);
+            holder.hold(view().memtables[i].memtable(), key, 0, length);
+            sequences += holder.heldSequence();
+        }
+        return sequences;
+    }
+
     /// For index searches, which look at the whole table.
     public void requireNothingMissing() {
         if (missing != null) {

@@ -20,6 +20,7 @@ import io.helenus.engine.storage.search.IndexReads;
 import io.helenus.engine.storage.search.NarrowedCursor;
 import io.helenus.engine.storage.search.PositionUnion;
 import io.helenus.engine.util.Preconditions;
+import io.helenus.engine.util.shortcut.Shortcut;
 import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.model.BlockNotCachedException;
 import io.helenus.sstable.model.ByteWriter;
@@ -97,6 +98,15 @@ public final class ReadExecutor implements AutoCloseable {
     /// Whether the rows come directly from this node's storage, so that [#sstablesRead] counts their SSTables.
     public boolean isLocal(RowAccess rows) {
         return rows instanceof Local;
+    }
+
+    /// The view of the open local read.
+    public ReadView localView() {
+        return local.view();
+    }
+
+    public boolean uses(Shortcut shortcut) {
+        return context.uses(shortcut);
     }
 
     public boolean isProfiling() {

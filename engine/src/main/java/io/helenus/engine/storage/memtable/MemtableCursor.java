@@ -114,6 +114,11 @@ public final class MemtableCursor extends ValueCursor {
         }
     }
 
+    /// The sequence that [#hold] has pinned; -1 if the stripe did not exist.
+    public long heldSequence() {
+        return heldStripe == null ? -1 : heldSequence;
+    }
+
     /// Starts a walk over `[start, end)`, keys of any form. The arrays are borrowed until [#close]; an
     /// `endLength` of -1 means that there is no end.
     public MemtableCursor open(
