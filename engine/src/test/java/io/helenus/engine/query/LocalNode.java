@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A client of an embedded node, at the door that the native protocol uses: each request is tried as
 /// on an event loop first.
-final class LocalNode {
+public final class LocalNode {
     private static final int VERSION = 4;
 
     private final Helenus node;
@@ -48,7 +48,7 @@ final class LocalNode {
     }
 
     /// A client of the layout's coordinator.
-    LocalNode(EmbeddedCluster cluster, Layout layout) {
+    public LocalNode(EmbeddedCluster cluster, Layout layout) {
         node = cluster.nodes().get(layout.coordinator());
         this.cluster = cluster;
         this.layout = layout;
@@ -165,24 +165,24 @@ final class LocalNode {
     }
 
     /// Statements of which none may be refused.
-    void run(String... statements) {
+    public void run(String... statements) {
         for (String statement : statements) {
             assertThat(query(statement).lines().getFirst()).as(statement).doesNotStartWith("!");
         }
     }
 
-    Answer query(String text) {
+    public Answer query(String text) {
         return query(text, 0, null);
     }
 
-    Answer query(String text, int pageSize, byte @Nullable [] pagingState) {
+    public Answer query(String text, int pageSize, byte @Nullable [] pagingState) {
         Request options = start(text, pageSize, pagingState);
         options.values.reset(new byte[0]);
         return run((body, ioAllowed, later) ->
                 node.requests().query(text, options, body, ioAllowed, later));
     }
 
-    Answer execute(String text, String values, int pageSize, byte @Nullable [] pagingState) {
+    public Answer execute(String text, String values, int pageSize, byte @Nullable [] pagingState) {
         ByteWriter body = new ByteWriter();
         RequestHandler.Prepared prepared;
         try {
