@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # The steps of .ci/run and their order. A step runs in the root of the checkout, and has the empty directory $work.
 
-last_release=14c0540a
+last_release=54ac41bde
 
 all_stages() {
   stage quickstart 'prerequisites lint site'
@@ -171,7 +171,7 @@ step_lint() {
 step releases 1200 'builds the earlier releases, unless they are cached'
 step_releases() {
   local release
-  for release in 1.0 ${all:+0.3 0.2}; do
+  for release in 1.1 ${all:+1.0 0.3 0.2}; do
     test/cluster/release.sh "$release"
   done
 }
@@ -235,8 +235,11 @@ step_compression() { short_lived test/cluster/compression.sh 127.0.48.1; }
 extended_step backup 1200 'backups to S3, restored into two nodes and into five'
 step_backup() { test/cluster/backup.py s3; }
 
-step backups-1.0 900 'restores a backup and an archive that release 1.0 wrote'
-step_backups_1.0() { test/cluster/old_backups.py --release 1.0 127.0.35.; }
+step backups-1.1 900 'restores a backup and an archive that release 1.1 wrote'
+step_backups_1.1() { test/cluster/old_backups.py --release 1.1 127.0.35.; }
+
+extended_step backups-1.0 900 'restores a backup and an archive that release 1.0 wrote'
+step_backups_1.0() { test/cluster/old_backups.py --release 1.0 127.0.43.; }
 
 extended_step masked-paging 900 'pages through masked keys during an upgrade from 1.0'
 step_masked_paging() { test/cluster/masked_paging.py; }
@@ -244,8 +247,11 @@ step_masked_paging() { test/cluster/masked_paging.py; }
 extended_step backups-0.3 900 'restores a backup and an archive that release 0.3 wrote'
 step_backups_0.3() { test/cluster/old_backups.py --release 0.3 127.0.42.; }
 
-step upgrade-1.0 900 'a rolling upgrade from release 1.0 under load'
-step_upgrade_1.0() { test/cluster/upgrade.sh --release 1.0 --first-address 127.0.19.1; }
+step upgrade-1.1 900 'a rolling upgrade from release 1.1 under load'
+step_upgrade_1.1() { test/cluster/upgrade.sh --release 1.1 --first-address 127.0.19.1; }
+
+extended_step upgrade-1.0 900 'a rolling upgrade from release 1.0 under load'
+step_upgrade_1.0() { test/cluster/upgrade.sh --release 1.0 --first-address 127.0.44.1; }
 
 extended_step upgrade-0.2 900 'a rolling upgrade from release 0.2 under load'
 step_upgrade_0.2() { test/cluster/upgrade.sh --release 0.2 --first-address 127.0.21.1; }

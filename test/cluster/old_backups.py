@@ -5,7 +5,7 @@ Three encrypted nodes of that release write plain, counter, transactional and si
 index, a view and a feed. They take a backup, write more, and stop. Two new nodes restore the archive,
 and then the backup, with the commands of the manual. Needs python3-cassandra.
 
-    test/cluster/old_backups.py [--release 0.3|1.0] [ADDRESS_PREFIX]      (default: 0.3 and 127.0.33.)
+    test/cluster/old_backups.py [--release 0.3|1.0|1.1] [ADDRESS_PREFIX]      (default: 0.3 and 127.0.33.)
 """
 
 import argparse
@@ -76,7 +76,7 @@ def check_view_and_role(session: Any, expected: dict[str, Rows]) -> None:
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawTextHelpFormatter)
-    parser.add_argument("--release", choices=("0.3", "1.0"), default="0.3")
+    parser.add_argument("--release", choices=("0.3", "1.0", "1.1"), default="0.3")
     parser.add_argument("prefix", nargs="?", default="127.0.33.")
     arguments = parser.parse_args()
     version, prefix = arguments.release, arguments.prefix

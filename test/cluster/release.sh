@@ -16,6 +16,7 @@ case $1 in
   0.2) revision=1a5a83fc ;;
   0.3) revision=780edd56 ;;
   1.0) revision=14c0540a ;;
+  1.1) revision=54ac41bde ;;
   [1-9]*.*.*) revision=v$1 ;;
   [1-9]*.*) revision=v$1.0 ;;
   *) revision=$1 ;;

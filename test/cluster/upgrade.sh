@@ -2,13 +2,13 @@
 # Upgrades three nodes of an earlier release to this checkout, one at a time, under load at QUORUM (UpgradeLoad.java).
 # The first node is also rolled back once. Exits with 1 if a request fails, a write is lost, a history of contended
 # LWTs or transactions is not linearizable, the feature level rises too early or not at all, or the old release can
-# still enter the upgraded cluster.
+# still enter a cluster whose level has risen.
 #
-#   test/cluster/upgrade.sh [--release 0.2|0.3|1.0] [--old DIRECTORY] [--first-address IP]
+#   test/cluster/upgrade.sh [--release 0.2|0.3|1.0|1.1] [--old DIRECTORY] [--first-address IP]
 #
 # The default is the last release. DIRECTORY is a built checkout of it; without one, release.sh builds it.
 set -euo pipefail
-released=1.0 old='' first_address=127.0.0.1
+released=1.1 old='' first_address=127.0.0.1
 while [ $# -gt 0 ]; do
   [ $# -ge 2 ] || { echo "Option $1 needs a value" >&2; exit 2; }
   case $1 in
@@ -28,7 +28,8 @@ case $released in
   0.2) level=1 settings=() ;;
   0.3) level=5 ;;
   1.0) level=6 ;;
-  *) fail "Unknown release $released, must be 0.2, 0.3 or 1.0" ;;
+  1.1) level=7 ;;
+  *) fail "Unknown release $released, must be 0.2, 0.3, 1.0 or 1.1" ;;
 esac
 [ -n "$old" ] || old=$(./release.sh "$released")
 use_nodes 4 # the last one never joins
@@ -61,21 +62,25 @@ restart_as 0 "$root" new
 restart_as 1 "$root" new
 shown=$(describe 0)
 grep -qx "Feature level: $level" <<<"$shown" || fail "The feature level rose before the last upgrade: $shown"
+new_level=$(sed -n 's/.*supports feature level \([0-9]*\)).*/\1/p' <<<"$shown" | sort -n | tail -n 1)
+[ "$new_level" -ge 7 ] || fail "The upgraded nodes do not show their feature level: $shown"
 
 step 'rising the last node is next' >/dev/null
 restart_as 2 "$root" new
 for i in 0 1 2; do
-  await_output "$i" "feature level rose from $level" "$work/$i/logs/helenus.log"
+  [ "$new_level" = "$level" ] || await_output "$i" "feature level rose from $level" "$work/$i/logs/helenus.log"
 done
 step 'risen contended requests must succeed' >/dev/null
 shown=$(describe 2)
 grep -E 'supports feature level|^Feature level' <<<"$shown"
-if grep -q "supports feature level $level)" <<<"$shown" || grep -qx "Feature level: $level" <<<"$shown"; then
+if grep -qP "supports feature level (?!$new_level\\))" <<<"$shown" || ! grep -qx "Feature level: $new_level" <<<"$shown"; then
   fail 'describecluster does not show the upgrade'
 fi
-step 'up the feature level has risen'
+step "up the feature level is $new_level"
 step 'end all acknowledged writes were found'
 [ "$level" = 1 ] || step 'restore the archive of both releases has all acknowledged writes'
+
+[ "$new_level" != "$level" ] || exit 0
 
 # The old release can neither join nor open an upgraded directory.
 launch 3 "$old"
