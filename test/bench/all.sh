@@ -19,6 +19,10 @@ cd "${BASH_SOURCE[0]%/*}/../.."
 # Name, minutes and command. PEER and RESULTS stand for directories.
 tables='
 single              15  compare.sh --rounds 1 --rows 1000000 --only write,read,lone,lwt,uncached --warmup 15 --max-warmup 70 --seconds 10 --flushes 1 --peer PEER --results RESULTS
+shapes              25  shapes.sh --peer PEER
+shapes-three        30  shapes.sh --nodes 3 --peer PEER
+shapes-uncached     13  shapes.sh --cache 8 --peer PEER
+queue                4  shapes.sh --queue range
 tail                30  tail.py --servers helenus baseline cassandra
 limited-disk        23  tail.py --iops 3000 --rate 3000 --runs 1 --seconds 1200
 large               15  compare.sh --rounds 1 --only read,scan,timeseries,latest20 --rows 6000000 --heap 1G --profiles default --warmup 10 --seconds 20 --peer PEER --results RESULTS
@@ -29,16 +33,10 @@ replicated          15  replicated.sh --only write,read --rate 0 --warmup 15 --m
 contention          10  contention.py --servers helenus,baseline,cassandra
 round-trips          5  round_trips.py --cassandra --repetitions 5
 first-minute         3  first-minute.sh --results RESULTS
-projection           2  projection.py --rounds 15
 growth-rows         20  growth/rows.sh --results RESULTS
 neighbours           4  neighbours.sh
 authentication       8  authentication.sh --rounds 6
-indexes             19  indexes.sh --peer PEER
 vectors             10  vectors.sh --vectors 50000 --peer PEER
-views                2  cluster-views.sh --rows 150000
-feed-writes          5  change-feed-writes.sh
-feed-writes-three    6  change-feed-writes.sh --nodes 3 --writes 500000
-aggregates           6  aggregates.sh --rows 4000000 --peer PEER
 feed-reads           2  change-feed-reads.py
 feed-reads-three     4  change-feed-reads.py --nodes 3 --replicas 2 --rows 500000
 feed-reads-nine      2  change-feed-reads.py --nodes 9 --replicas 3 --rows 9000 --rounds 6 --polls 200

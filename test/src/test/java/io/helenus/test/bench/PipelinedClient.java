@@ -1,5 +1,6 @@
 package io.helenus.test.bench;
 
+import com.datastax.oss.driver.api.core.cql.BoundStatement;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A minimal client of protocol v4 on a blocking socket. It takes a small fraction of a driver's CPU, so it can
 /// saturate nodes on their own machine. One thread.
-final class PipelinedClient implements AutoCloseable {
+public final class PipelinedClient implements AutoCloseable {
     static final int ONE = 1;
     static final int QUORUM = 4;
     static final int SERIAL = 8;
@@ -30,6 +31,7 @@ final class PipelinedClient implements AutoCloseable {
     private static final int VALUES_WITHOUT_METADATA = 0x03;
     private static final int PAGE_SIZE = 0x04;
     private static final int PAGING_STATE = 0x08;
+    private static final int TIMESTAMP = 0x20;
     private static final int HAS_MORE_PAGES = 0x02;
     private static final int PAGE_ROWS = 5_000;
 
@@ -46,7 +48,7 @@ final class PipelinedClient implements AutoCloseable {
         call(AUTH_RESPONSE);
     }
 
-    PipelinedClient(String address) throws IOException {
+    public PipelinedClient(String address) throws IOException {
         socket = new Socket(address, PORT);
         socket.setTcpNoDelay(true);
         socket.setSoTimeout(30_000);
@@ -105,6 +107,19 @@ final class PipelinedClient implements AutoCloseable {
         }
         call(EXECUTE);
         return ByteBuffer.wrap(response, 0, responseBytes);
+    }
+
+    /// Executes a driver's statement with a client timestamp, as the driver would, and waits for it.
+    public void executeAtQuorum(BoundStatement statement) throws IOException {
+        ByteBuffer id = statement.getPreparedStatement().getId().duplicate();
+        request.putShort((short) id.remaining()).put(id).putShort((short) QUORUM);
+        request.put((byte) (VALUES_WITHOUT_METADATA | TIMESTAMP))
+                .putShort((short) statement.size());
+        statement
+                .getValues()
+                .forEach(value -> request.putInt(value.remaining()).put(value.duplicate()));
+        request.putLong(System.currentTimeMillis() * 1_000);
+        call(EXECUTE);
     }
 
     /// Reads one page of a statement without markers.

@@ -1,0 +1,13 @@
+/// Measures the server CPU of *shapes*, the requests of typical applications, on several servers in turn.
+/// `test/bench/shapes.sh` starts the servers and runs `ShapesBench`.
+///
+/// | classes | job |
+/// |---|---|
+/// | `RowShapes`, `PartitionShapes`, `IndexShapes` | define the tables and requests, in a `Catalog` |
+/// | `Server`, `Flusher`, `CpuTimes` | the session, flushes and CPU time of one node or cluster |
+/// | `LoadRun`, `Measurement`, `Scoreboard` | apply the load, measure it, and compare the servers |
+/// | `QueueWorkload` | passes jobs through one partition |
+@NullMarked
+package io.helenus.test.bench.shapes;
+
+import org.jspecify.annotations.NullMarked;
