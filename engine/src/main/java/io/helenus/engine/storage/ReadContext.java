@@ -1,5 +1,6 @@
 package io.helenus.engine.storage;
 
+import io.helenus.engine.storage.index.format.PostingCursors;
 import io.helenus.engine.storage.lifecycle.TableFile;
 import io.helenus.engine.storage.lifecycle.ViewPins;
 import io.helenus.engine.storage.memtable.MemtableCursor;
@@ -38,6 +39,7 @@ public final class ReadContext implements AutoCloseable {
     private final ReadWork work = new ReadWork();
     final Consumer<TableFile> onRead = this::noteLook;
     private final ReadBuffer buffer = new ReadBuffer();
+    private final PostingCursors postingCursors = new PostingCursors(buffer);
     private final List<ReadView> freeViews = new ArrayList<>();
     private final List<ReadView> allViews = new ArrayList<>();
     private final List<MemtableCursor> freeMemtableCursors = new ArrayList<>();
@@ -111,6 +113,10 @@ public final class ReadContext implements AutoCloseable {
     /// [ReadView#prefetch] adds partitions to it; the caller clears it before and runs it afterwards.
     public SSTablePrefetcher filePrefetcher() {
         return point.prefetcher();
+    }
+
+    public PostingCursors postingCursors() {
+        return postingCursors;
     }
 
     public ReadBuffer buffer() {

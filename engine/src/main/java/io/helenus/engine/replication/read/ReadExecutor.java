@@ -1,5 +1,6 @@
 package io.helenus.engine.replication.read;
 
+import io.helenus.engine.cluster.fairness.ReadSlot;
 import io.helenus.engine.cluster.placement.KeyspaceReplicas;
 import io.helenus.engine.cluster.placement.LatencySample;
 import io.helenus.engine.cluster.placement.ReplicatedTable;
@@ -9,16 +10,15 @@ import io.helenus.engine.replication.replica.IncrementResolver;
 import io.helenus.engine.replication.replica.protocol.IndexNotBuiltException;
 import io.helenus.engine.replication.request.BlockingWaiter;
 import io.helenus.engine.replication.request.ReplicaClient;
+import io.helenus.engine.replication.request.RequestDeadline;
 import io.helenus.engine.storage.ReadContext;
 import io.helenus.engine.storage.ReadView;
 import io.helenus.engine.storage.index.format.IndexSearch;
-import io.helenus.engine.storage.index.format.PositionIntersection;
-import io.helenus.engine.storage.index.format.PositionIterator;
-import io.helenus.engine.storage.index.format.PositionList;
 import io.helenus.engine.storage.read.RowResult;
 import io.helenus.engine.storage.search.IndexReads;
 import io.helenus.engine.storage.search.NarrowedCursor;
-import io.helenus.engine.storage.search.PositionUnion;
+import io.helenus.engine.storage.search.SearchPlan;
+import io.helenus.engine.storage.search.SearchScope;
 import io.helenus.engine.util.Preconditions;
 import io.helenus.engine.util.shortcut.Shortcut;
 import io.helenus.sstable.file.ReadMode;
@@ -27,7 +27,6 @@ import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.PartitionBatch;
 import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowKeys;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -214,6 +213,15 @@ public final class ReadExecutor implements AutoCloseable {
         context.close();
     }
 
+    /// The query layer does not see the rows that a search omits, so the search lets other reads run itself.
+    private static void checkpoint() {
+        ReadSlot.checkpoint();
+        RequestDeadline deadline = RequestDeadline.current();
+        if (deadline != null) {
+            long _ = deadline.requireTimeLeft();
+        }
+    }
+
     /// Of this node's own rows.
     private final class Local implements RowAccess {
         private final RowResult result = new RowResult();
@@ -223,6 +231,7 @@ public final class ReadExecutor implements AutoCloseable {
         private @Nullable ReadCommand command;
         private ReadMode mode = ReadMode.CACHED;
         private boolean hasFarther;
+        private @Nullable SearchScope scope;
         private @Nullable LatencySample sample;
 
         RowAccess open(ReadCommand wanted, boolean mayWait) {
@@ -289,10 +298,7 @@ public final class ReadExecutor implements AutoCloseable {
                 end.clear().writeBytes(prefix.array(), 0, prefix.length());
                 start.writeBytes(positions.start());
                 end.writeBytes(positions.end());
-                RowCursor narrowed = narrowed(start.toArray(), end.toArray(), false);
-                if (narrowed != null) {
-                    return narrowed;
-                }
+                return narrowed(start.toArray(), end.toArray(), false);
             }
             return cursor(
                     prefix, prefix.length(), positions.start(), positions.end(), wanted.reversed());
@@ -309,95 +315,59 @@ public final class ReadExecutor implements AutoCloseable {
         public RowCursor scan() {
             ReadCommand wanted = command();
             if (wanted.isNarrowed()) {
-                boolean hasStatics = wanted.table().hasStatic();
-                RowCursor narrowed =
-                        narrowed(wanted.key().toArray(), wanted.endKey().toArray(), hasStatics);
-                if (narrowed != null) {
-                    return narrowed;
-                }
+                ByteWriter to = wanted.endKey();
+                return narrowed(
+                        wanted.key().toArray(),
+                        to.length() == ReadCommand.RING_END.length
+                                ? ReadCommand.RING_END
+                                : to.toArray(),
+                        wanted.table().hasStatic());
             }
             return cursor(command().key(), command().endKey(), false);
         }
 
-        /// Null if no index makes it shorter.
-        private @Nullable RowCursor narrowed(byte[] from, byte[] to, boolean withStatics) {
-            ReadMode readMode = mode == ReadMode.SCAN ? ReadMode.FILL : mode;
-            PositionIterator places = places(readMode);
+        private RowCursor narrowed(byte[] from, byte[] to, boolean withStatics) {
+            SearchScope searches = scope();
             IndexSearch nearest = command().nearest();
-            if (nearest != null && (places == null || areMany(places, nearest.count()))) {
-                PositionList near = IndexReads.nearest(view(), nearest, from, to);
-                hasFarther |= near.count() >= nearest.count();
-                places = near;
-            } else if (nearest != null) {
-                places = places(readMode); // from the first on
+            if (nearest == null || hasFewCandidates(from, to, nearest.count())) {
+                return new NarrowedCursor(plan(from, to), withStatics);
             }
-            return places == null
-                    ? null
-                    : new NarrowedCursor(view(), places, from, to, withStatics, readMode);
+            List<byte[]> near = IndexReads.nearest(searches, nearest, from, to);
+            hasFarther |= near.size() >= nearest.count();
+            return new NarrowedCursor(
+                    new SearchPlan(searches, List.of(), near, from, to), withStatics);
         }
 
-        /// Whether it takes longer to look at all of these rows than to find some of them among the nearest of the
-        /// table. Closes the places.
-        private boolean areMany(PositionIterator places, int wanted) {
-            try (places) {
-                long few = IndexReads.countToCompare(view(), wanted);
-                long count = 0;
-                while (count <= few && places.next()) {
-                    count++;
-                }
-                return count > few;
-            }
-        }
-
-        /// Those that meet the conditions on indexed columns; null if that are most.
-        private @Nullable PositionIterator places(ReadMode readMode) {
-            SearchUnion union = command().union();
-            if (union == null) {
-                return intersection(command().searches(), readMode);
-            }
-            List<PositionIterator> sources = new ArrayList<>();
-            PositionUnion all = null;
-            try {
-                for (List<IndexSearch> branch : union.branches()) {
-                    PositionIterator source = intersection(branch, readMode);
-                    if (source == null) {
-                        return null;
-                    }
-                    sources.add(source);
-                }
-                sources.add(new PositionList(List.copyOf(union.positions())));
-                all = new PositionUnion(sources);
-                return all;
-            } finally {
-                if (all == null) {
-                    sources.forEach(PositionIterator::close); // they pin files
-                }
-            }
-        }
-
-        private @Nullable PositionIterator intersection(
-                List<IndexSearch> searches, ReadMode readMode) {
-            PositionIterator places = null;
-            try {
-                for (IndexSearch search : searches) {
-                    boolean isWide = IndexReads.isWide(view(), search);
-                    PositionIterator more = IndexReads.places(view(), search, readMode);
-                    if (more == null) {
+        private SearchScope scope() {
+            if (scope == null) {
+                SearchScope opened =
+                        new SearchScope(view(), mode != ReadMode.CACHED, ReadExecutor::checkpoint);
+                for (IndexSearch search : command().searches()) {
+                    if (!opened.isBuilt(search)) {
                         throw new IndexNotBuiltException();
                     }
-                    if (isWide) {
-                        more.close();
-                    } else {
-                        places = places == null ? more : new PositionIntersection(places, more);
-                    }
                 }
-                return places;
-            } catch (RuntimeException e) {
-                if (places != null) {
-                    places.close(); // it pins files
-                }
-                throw e;
+                scope = opened;
             }
+            return scope;
+        }
+
+        /// Whether comparing all rows that meet the conditions is cheaper than finding some among the table's nearest.
+        private boolean hasFewCandidates(byte[] from, byte[] to, int wanted) {
+            if (command().searches().isEmpty()) {
+                return false;
+            }
+            try (SearchPlan plan = plan(from, to)) {
+                return !plan.hasMoreCandidatesThan(IndexReads.countToCompare(view(), wanted));
+            }
+        }
+
+        private SearchPlan plan(byte[] from, byte[] to) {
+            SearchUnion union = command().union();
+            return union == null
+                    ? new SearchPlan(scope(), List.of(command().searches()), List.of(), from, to)
+                    : new SearchPlan(
+                            scope(), union.branches(), List.copyOf(union.positions()), from, to);
         }
 
         @Override
@@ -426,6 +396,7 @@ public final class ReadExecutor implements AutoCloseable {
                 sample = null;
             }
             if (view != null) {
+                scope = null;
                 view.close();
                 view = null;
             }

@@ -57,7 +57,7 @@ final class ReplicaIndexScan extends ForwardingCursor {
     private static final RowCursor[] NO_SOURCES = {};
 
     private final Rounds rounds;
-    private final List<IndexSearch> searches; // those that are of use; equalities first
+    private final List<IndexSearch> searches; // those that are of use
     private final int nearest; // how many vectors are wanted, if it is about such
     private final boolean withStatics;
     private final List<KeyRange> segments;
@@ -108,7 +108,8 @@ final class ReplicaIndexScan extends ForwardingCursor {
         this.firstAhead = firstAhead;
         this.rounds = rounds;
         this.searches = new ArrayList<>(searches);
-        this.searches.sort(Comparator.comparing(search -> !search.isOneTerm()));
+        // A replica leaves out a range that follows a selective term, but an OR needs both.
+        this.searches.sort(Comparator.comparing(search -> search.isOneTerm() == (union != null)));
         this.withStatics = withStatics;
         this.union = union;
         if (union != null && searches.size() > UNION_SEARCHES_MAX) {

@@ -2,7 +2,6 @@ package io.helenus.engine.replication.read;
 
 import io.helenus.engine.storage.index.format.IndexSearch;
 import io.helenus.sstable.model.RowKeys;
-import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -15,9 +14,7 @@ import java.util.TreeSet;
 /// Narrows a read to the rows of any branch of an OR. A branch is an intersection of index searches, or is given by
 /// keys. Filled before the read starts, and read-only afterwards.
 public final class SearchUnion {
-    private record SearchKey(int index, IndexSearch.Kind kind, ByteBuffer from, ByteBuffer to) {}
-
-    private final Map<SearchKey, IndexSearch> searches = new LinkedHashMap<>();
+    private final Map<IndexSearch.Key, IndexSearch> searches = new LinkedHashMap<>();
     private final Set<List<IndexSearch>> branches = new LinkedHashSet<>();
     private final NavigableSet<byte[]> positions = new TreeSet<>(Arrays::compareUnsigned);
 
@@ -28,10 +25,7 @@ public final class SearchUnion {
 
     /// A condition outside the OR is in every branch, but is sent to the replicas once.
     private IndexSearch shared(IndexSearch search) {
-        ByteBuffer from = ByteBuffer.wrap(search.from());
-        ByteBuffer to = ByteBuffer.wrap(search.to());
-        return searches.computeIfAbsent(
-                new SearchKey(search.index(), search.kind(), from, to), _ -> search);
+        return searches.computeIfAbsent(search.key(), _ -> search);
     }
 
     /// Adds a row or a partition, as a `PositionIterator` names it.

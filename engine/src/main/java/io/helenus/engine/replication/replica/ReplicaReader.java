@@ -1,7 +1,6 @@
 package io.helenus.engine.replication.replica;
 
 import io.helenus.engine.replication.replica.protocol.GracePeriod;
-import io.helenus.engine.replication.replica.protocol.IndexNotBuiltException;
 import io.helenus.engine.replication.replica.protocol.KeyRange;
 import io.helenus.engine.replication.replica.protocol.ReadRequest;
 import io.helenus.engine.replication.replica.protocol.ReadResponseWriter;
@@ -14,10 +13,6 @@ import io.helenus.engine.storage.ReadView;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.budget.Job;
-import io.helenus.engine.storage.index.format.IndexSearch;
-import io.helenus.engine.storage.index.format.PositionCursor;
-import io.helenus.engine.storage.index.format.PositionIterator;
-import io.helenus.engine.storage.search.IndexReads;
 import io.helenus.engine.util.metrics.Counts;
 import io.helenus.engine.util.metrics.Measure;
 import io.helenus.engine.util.threads.ThreadStripes;
@@ -151,7 +146,8 @@ public final class ReplicaReader {
         Projection projection = unneeded == null ? null : new Projection(unneeded);
         BooleanSupplier hasReadEnough =
                 () -> projection != null && projection.omittedBytes() > OMITTED_BYTES_MAX;
-        try (ReadView view = table.read(buffers.context)) {
+        try (ReadView view = table.read(buffers.context);
+                ReplicaSearches searches = ReplicaSearches.of(view, question, mayWait)) {
             view.project(projection);
             view.readFor(question.grace().equals(GracePeriod.OF_SYNC) ? Job.REPAIR : null);
             for (KeyRange range : question.ranges()) {
@@ -159,12 +155,8 @@ public final class ReplicaReader {
                 if ((left <= 0 || hasReadEnough.getAsBoolean()) && out.length() > 0) {
                     break; // who asked goes on here
                 }
-                IndexSearch search = range.search;
-                if (search != null
-                        && mayWait
-                        && out.length() > 0
-                        && IndexReads.isWide(view, search)) {
-                    buffers.writer.skip(range.start, out); // others find less
+                if (searches != null && range.search != null) {
+                    searches.write(range, buffers.writer, left, out);
                     continue;
                 }
                 try (RowCursor cursor = open(view, range, question.grace(), projection, mayWait)) {
@@ -176,7 +168,7 @@ public final class ReplicaReader {
                                     left,
                                     hasReadEnough,
                                     out);
-                    if (rows == ReadResponseWriter.CUT_SHORT && search == null) {
+                    if (rows == ReadResponseWriter.CUT_SHORT) {
                         break;
                     }
                 }
@@ -230,10 +222,6 @@ public final class ReplicaReader {
             GracePeriod grace,
             @Nullable Projection projection,
             boolean mayWait) {
-        IndexSearch search = range.search;
-        if (search != null) {
-            return places(view, range, search, mayWait);
-        }
         byte[] start = range.startOfRow();
         RowCursor all =
                 view.cursor(
@@ -274,23 +262,6 @@ public final class ReplicaReader {
             throw e;
         }
         return rest;
-    }
-
-    private static RowCursor places(
-            ReadView view, KeyRange range, IndexSearch search, boolean mayWait) {
-        if (!mayWait && !search.isOneTerm()) {
-            throw BlockNotCachedException.INSTANCE; // all of them are looked through
-        }
-        if (search.isNearest()) {
-            PositionIterator nearest = IndexReads.nearest(view, search, range.start, range.end);
-            return new PositionCursor(nearest, range.start, range.end);
-        }
-        PositionIterator places =
-                IndexReads.places(view, search, mayWait ? ReadMode.FILL : ReadMode.CACHED);
-        if (places == null) {
-            throw new IndexNotBuiltException();
-        }
-        return new PositionCursor(places, range.start, range.end);
     }
 
     private static ReadMode mode(KeyRange range, boolean mayWait) {

@@ -10,8 +10,6 @@ import org.jspecify.annotations.Nullable;
 /// are in position order. The caller must hold a View that contains the memtable.
 public final class MemtablePostings implements Postings {
     private static final byte[] NOTHING = {};
-    private static final int STRIPES_PER_SAMPLE = 16;
-    private static final int SAMPLE_MAX = 1_000;
 
     private final Memtable memtable;
     private final int index;
@@ -19,6 +17,7 @@ public final class MemtablePostings implements Postings {
     private final long @Nullable [] wanted; // stripes, as bits; null for all
     private final ByteWriter seek = new ByteWriter(64); // in the next stripe
     private final int fromLength;
+    private final int lastStripe;
     private int nextStripe;
     private final PostingWalk walk = new PostingWalk();
     private @Nullable Stripe stripe;
@@ -28,7 +27,11 @@ public final class MemtablePostings implements Postings {
     private int length;
 
     /// @param index place among those of the memtable
-    public MemtablePostings(Memtable memtable, int index, IndexSearch search) {
+    /// @param start with `end`, the row keys whose stripes are searched
+    public MemtablePostings(
+            Memtable memtable, int index, IndexSearch search, ByteWriter start, byte[] end) {
+        nextStripe = memtable.stripeOf(start.array(), 0, start.length());
+        lastStripe = memtable.stripeOf(end, 0, end.length);
         this.memtable = memtable;
         this.index = index;
         to = search.to();
@@ -37,20 +40,14 @@ public final class MemtablePostings implements Postings {
         seek.writeBytes(search.from());
     }
 
-    /// About how many postings a search means: counted in some stripes, as tokens are uniform.
-    public static long count(Memtable memtable, int index, IndexSearch search) {
-        MemtablePostings postings = new MemtablePostings(memtable, index, search);
-        long count = 0;
-        for (int i = 0; i < memtable.stripes(); i += STRIPES_PER_SAMPLE) {
-            postings.nextStripe = i;
-            postings.stripe = null;
-            int inStripe = 0;
-            while (inStripe < SAMPLE_MAX && postings.next() && postings.nextStripe == i + 1) {
-                inStripe++;
-            }
-            count += inStripe;
+    /// How many stripes a search of a range of terms has to open between two row keys.
+    public static int stripes(Memtable memtable, ByteWriter start, byte[] end) {
+        int count = 0;
+        int last = memtable.stripeOf(end, 0, end.length);
+        for (int i = memtable.stripeOf(start.array(), 0, start.length()); i <= last; i++) {
+            count += memtable.stripe(i) == null ? 0 : 1;
         }
-        return count * STRIPES_PER_SAMPLE;
+        return count;
     }
 
     @Override
@@ -73,7 +70,7 @@ public final class MemtablePostings implements Postings {
 
     /// Goes before the first posting of the next stripe that has some.
     private boolean enterNext() {
-        while (nextStripe < memtable.stripes()) {
+        while (nextStripe <= lastStripe) {
             int number = nextStripe++;
             Stripe next = isWanted(number) ? memtable.stripe(number) : null;
             StripePostings all = next == null ? null : next.postings();

@@ -1,147 +1,309 @@
 package io.helenus.engine.storage.search;
 
-import io.helenus.engine.storage.ReadView;
 import io.helenus.engine.storage.index.format.PositionCursor;
-import io.helenus.engine.storage.index.format.PositionIterator;
-import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.model.ByteWriter;
+import io.helenus.sstable.model.ElementView;
 import io.helenus.sstable.model.ForwardingCursor;
+import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowKeys;
 
-/// Restricts a forward cursor over a range to given positions. Returns their rows and, optionally, each partition's
-/// static row before its first row. Closes the position iterator.
+/// A forward cursor over the rows that may meet a [SearchPlan], optionally with their partitions' static rows. It looks up
+/// sparse candidates by key, and scans where they are dense or no index is active. A scan omits the rows that it can
+/// exclude, so their tombstones do not count against the query's limits. Closes the plan.
 public final class NarrowedCursor extends ForwardingCursor {
-    private final ReadView view;
-    private final PositionIterator places;
+    /// A scan saves credit for at most so many lookups.
+    private static final int SAVED_LOOKUPS_MAX = 3;
+
+    /// Steps that are tried before a seek.
+    private static final long PROBE_STEPS = 2;
+
+    /// A scan that has met so many candidates was worth opening.
+    private static final int GOOD_SCAN_CANDIDATES = 8;
+
+    private static final int BACKOFF_MAX = 64;
+
+    private final SearchPlan plan;
+    private final SearchScope scope;
     private final boolean withStatics;
-    private final ReadMode mode;
-    private final ByteWriter start = new ByteWriter(64);
-    private final byte[] end;
-
-    /// Whose static row was shown last.
-    private final ByteWriter partition = new ByteWriter(64);
-
-    private final ByteWriter from = new ByteWriter(64);
-    private final ByteWriter to = new ByteWriter(64);
-    private boolean atStatics; // the place itself comes after them
+    private final int lookupCost;
     private Kind kind = Kind.END;
+    private boolean hasBegun;
 
-    /// @param start of the range
-    /// @param end after it
-    public NarrowedCursor(
-            ReadView view,
-            PositionIterator places,
-            byte[] start,
-            byte[] end,
-            boolean withStatics,
-            ReadMode mode) {
-        this.view = view;
-        this.places = places;
+    /// No unread candidate precedes this key.
+    private final ByteWriter target = new ByteWriter();
+
+    private Reach reach = Reach.ALL; // of the target
+
+    /// Where the next cursor may begin at the earliest.
+    private final ByteWriter unread = new ByteWriter();
+
+    // The open cursor.
+    private final ByteWriter from = new ByteWriter();
+    private final ByteWriter to = new ByteWriter();
+    private Reach opened = Reach.NONE;
+    private long steps;
+    private int candidates;
+    private boolean isLongScan;
+
+    /// What stepping has saved compared with lookups. The cursor seeks when it is negative.
+    private long credit;
+
+    // The last row that was examined.
+    private final ByteWriter row = new ByteWriter();
+    private final ElementView element = new ElementView();
+    private boolean isRowEmitted;
+    private int omittedElements;
+
+    private int lookupsBeforeScan;
+    private int backoff = 1;
+    private long partitions = -1;
+
+    public NarrowedCursor(SearchPlan plan, boolean withStatics) {
+        this.plan = plan;
         this.withStatics = withStatics;
-        this.mode = mode;
-        this.start.writeBytes(start);
-        this.end = end;
-        // A partition in which the range begins comes before it.
-        places.skipTo(start, 0, PositionCursor.prefixLength(start));
+        scope = plan.scope;
+        lookupCost = scope.lookupCost();
+        lookupsBeforeScan = scope.view.view().runs.count() / 2;
+        unread.writeBytes(plan.start);
     }
 
     @Override
     public Kind next() {
-        kind = nextHere();
-        while (kind == Kind.END) {
-            if (atStatics) {
-                atStatics = false;
-                openPlace();
-            } else if (!nextPlace() || isAfterEnd()) {
+        while (delegate != null || openNext()) {
+            RowCursor rows = source();
+            kind = rows.next();
+            if (kind == Kind.END) {
+                delegate = null;
+                reach = opened == Reach.ALL ? Reach.NONE : reach;
+                raiseUnread(to.array(), 0, to.length());
+            } else if (emits(rows)) {
                 return kind;
-            } else if (withStatics && !places.isPartition() && !isInPartition()) {
-                atStatics = true;
-                openStatics();
-            } else {
-                openPlace();
             }
-            kind = nextHere();
         }
+        kind = Kind.END;
         return kind;
     }
 
-    private boolean nextPlace() {
-        boolean found = places.next();
-        if (found && !places.isPartition() && isBeforeStart()) {
-            places.skipTo(start.array(), 0, start.length());
-            found = places.next();
+    private boolean openNext() {
+        if (reach == Reach.NONE) {
+            return false;
         }
-        return found;
-    }
-
-    private boolean isBeforeStart() {
-        return RowKeys.compare(places.array(), places.offset(), places.length(), start) < 0;
-    }
-
-    private Kind nextHere() {
-        return delegate == null ? Kind.END : delegate.next();
-    }
-
-    private boolean isAfterEnd() {
-        return compare(places.array(), places.offset(), places.length(), end) >= 0;
-    }
-
-    private static int compare(byte[] key, int offset, int length, byte[] other) {
-        return RowKeys.compare(key, offset, length, other, 0, other.length);
-    }
-
-    private boolean isInPartition() {
-        return partition.length() > 0
-                && RowKeys.startsWith(places.array(), places.offset(), places.length(), partition);
-    }
-
-    private void openStatics() {
-        int length = RowKeys.partitionLength(places.array(), places.offset());
-        partition.clear().writeBytes(places.array(), places.offset(), length);
-        from.clear().writeBytes(places.array(), places.offset(), length);
-        to.clear().writeBytes(places.array(), places.offset(), length);
-        open(RowKeys.POSITION_STATIC, RowKeys.POSITION_STATIC + 1);
-    }
-
-    private void openPlace() {
-        int length = places.length() - 1;
-        from.clear().writeBytes(places.array(), places.offset(), length);
-        to.clear().writeBytes(places.array(), places.offset(), length);
-        if (places.isPartition()) {
-            open(RowKeys.POSITION_PARTITION, RowKeys.BOUND_AFTER + 1);
-        } else {
-            open(RowKeys.ROW_END, RowKeys.ROW_END + 1);
+        if (SearchKeys.compare(target, unread) < 0) {
+            SearchKeys.set(target, unread);
         }
-    }
-
-    /// Opens the part of the range between two keys, which lack their last byte.
-    private void open(int first, int afterLast) {
-        from.writeByte(first);
-        to.writeByte(afterLast);
-        if (compare(to.array(), 0, to.length(), end) > 0) {
-            to.clear().writeBytes(end);
+        if (!hasBegun && !isOnePartition()) {
+            plan.beginScan(target);
         }
-        if (RowKeys.compare(start.array(), 0, start.length(), from) > 0) {
-            from.clear().writeBytes(start.array(), 0, start.length());
+        hasBegun = true;
+        reach = plan.seek(target);
+        if (reach == Reach.NONE) {
+            return false;
         }
-        if (RowKeys.compare(from.array(), 0, from.length(), to) >= 0) {
-            delegate = null;
-            return;
+        SearchKeys.set(from, target);
+        if (withStatics && SearchKeys.isAfterStatic(target)) {
+            SearchKeys.setPosition(from, RowKeys.POSITION_STATIC);
+            if (SearchKeys.compare(from, unread) < 0) {
+                SearchKeys.set(from, target);
+            }
+        }
+        opened = chooseReach();
+        steps = 0;
+        candidates = 0;
+        credit = opened == Reach.ALL ? 0 : PROBE_STEPS - lookupCost;
+        scope.spend(lookupCost / 2);
+        if (opened == Reach.ALL) {
+            delegate = scope.scan(from, plan.end, isLongScan);
+            return true;
+        }
+        isLongScan = false;
+        SearchKeys.set(to, target);
+        if (opened == Reach.PARTITION) {
+            SearchKeys.setPosition(to, RowKeys.POSITION_PARTITION);
+        }
+        SearchKeys.moveAfter(to);
+        if (SearchKeys.compare(to, plan.end) > 0) {
+            to.clear().writeBytes(plan.end);
         }
         delegate =
-                view.cursor(
-                        from.array(), 0, from.length(), to.array(), 0, to.length(), false, mode);
+                scope.view.cursor(
+                        from.array(),
+                        0,
+                        from.length(),
+                        to.array(),
+                        0,
+                        to.length(),
+                        false,
+                        scope.mode);
+        return true;
+    }
+
+    private boolean isOnePartition() {
+        int prefix = PositionCursor.prefixLength(plan.start);
+        return prefix < plan.start.length
+                && RowKeys.startsWith(plan.end, 0, plan.end.length, plan.start, 0, prefix);
+    }
+
+    /// Only cursors within one partition share a snapshot of it, so a scan never starts or ends between two of its rows.
+    private Reach chooseReach() {
+        if (row.length() == 0) {
+            return reach;
+        }
+        if (SearchKeys.isInPartition(target, row.array(), 0)) {
+            return scope.usesCosts || reach == Reach.ALL ? Reach.PARTITION : reach;
+        }
+        boolean scans =
+                reach == Reach.ALL || scope.usesCosts && --lookupsBeforeScan < 0 && isTargetNear();
+        return scans ? Reach.ALL : reach;
+    }
+
+    /// Tokens are uniform, so their distance estimates the number of partitions in between.
+    private boolean isTargetNear() {
+        if (partitions < 0) {
+            partitions = IndexReads.partitions(scope.view.view());
+        }
+        return IndexReads.ringShare(row.array(), target.array()) * partitions <= lookupCost;
+    }
+
+    private boolean emits(RowCursor rows) {
+        steps++;
+        if (kind == Kind.BOUNDARY) {
+            scope.spend(1);
+            if (SearchKeys.compare(rows, target) >= 0 && seek(SearchKeys.set(target, rows), rows)) {
+                boolean _ = plan.addWaste(1, target);
+                return false;
+            }
+            return passOver(rows);
+        }
+        if (kind != Kind.ROW
+                && row.length() > 0
+                && RowKeys.startsWith(rows.keyArray(), rows.keyOffset(), rows.keyLength(), row)) {
+            return isRowEmitted || omitElement(rows);
+        }
+        if (steps > SearchScope.CACHED_SCAN_MAX
+                && opened == Reach.ALL
+                && !isLongScan
+                && (row.length() == 0
+                        || !RowKeys.samePartition(
+                                rows.keyArray(), rows.keyOffset(), row.array(), 0))) {
+            isLongScan = true;
+            abandon(rows, rowLength(rows));
+            return false;
+        }
+        boolean isStatic = SearchKeys.position(rows) == RowKeys.POSITION_STATIC;
+        if (!isStatic && SearchKeys.compare(rows, target) < 0) {
+            return passOver(rows);
+        }
+        row.clear().writeBytes(rows.keyArray(), rows.keyOffset(), rowLength(rows));
+        omittedElements = 0;
+        isRowEmitted = isStatic ? emitsStatic(rows) : emitsRow(rows);
+        return isRowEmitted;
+    }
+
+    private int rowLength(RowCursor rows) {
+        if (kind == Kind.ROW) {
+            return rows.keyLength();
+        }
+        element.wrap(rows.valueArray(), rows.valueOffset(), rows.valueLength());
+        return rows.keyLength() - element.suffixLength();
+    }
+
+    private boolean emitsStatic(RowCursor rows) {
+        if (SearchKeys.compare(row, target) >= 0 && seek(SearchKeys.set(target, row), rows)) {
+            countCandidate();
+            addWaste(rows);
+        }
+        return reach != Reach.NONE && SearchKeys.isInPartition(target, row.array(), 0)
+                || passOver(rows);
+    }
+
+    private boolean emitsRow(RowCursor rows) {
+        SearchPlan.Verdict verdict = plan.test(rows);
+        if (verdict == SearchPlan.Verdict.MATCH) {
+            countCandidate();
+            return true;
+        }
+        if (reach != Reach.ALL && opened != Reach.ROW && !seek(SearchKeys.set(target, row), rows)) {
+            return passOver(rows);
+        }
+        countCandidate(); // the active indexes would have led to this row too
+        addWaste(rows);
+        return verdict == SearchPlan.Verdict.UNKNOWN;
+    }
+
+    /// @return whether the current item belongs to a candidate
+    private boolean seek(ByteWriter key, RowCursor rows) {
+        reach = plan.seek(key);
+        return reach != Reach.NONE && SearchKeys.compare(rows, key) >= 0;
+    }
+
+    private void countCandidate() {
+        candidates++;
+        credit =
+                reach == Reach.ALL
+                        ? 0
+                        : Math.min(credit + lookupCost, (long) SAVED_LOOKUPS_MAX * lookupCost);
+    }
+
+    private void addWaste(RowCursor rows) {
+        int cost = SearchScope.stepCost(rows);
+        scope.spend(cost);
+        if (plan.addWaste(opened == Reach.ROW ? cost + lookupCost : cost, row)
+                && reach == Reach.ALL) {
+            reach = Reach.PARTITION; // the next row consults the plan again
+        }
+    }
+
+    private boolean omitElement(RowCursor rows) {
+        scope.spend(1);
+        if (++omittedElements == SearchScope.SEEK_COST) {
+            byte[] after = row.toArray();
+            after[after.length - 1]++;
+            rows.skipTo(after, 0, after.length);
+        }
+        return false;
+    }
+
+    /// Omits an item that precedes the target, and seeks to the target once stepping has become dearer.
+    ///
+    /// @return false
+    private boolean passOver(RowCursor rows) {
+        int cost = kind == Kind.BOUNDARY ? 1 : SearchScope.stepCost(rows);
+        scope.spend(cost);
+        credit -= cost;
+        if (reach == Reach.NONE) {
+            delegate = null;
+        } else if (!SearchKeys.isInPartition(target, rows.keyArray(), rows.keyOffset())) {
+            if (credit < 0 || opened != Reach.ALL) {
+                abandon(rows, rows.keyLength());
+            }
+        } else if (credit < 0 && SearchKeys.position(rows) > RowKeys.POSITION_STATIC) {
+            credit = PROBE_STEPS - lookupCost;
+            rows.skipTo(target.array(), 0, target.length());
+        }
+        return false;
+    }
+
+    private void abandon(RowCursor rows, int keyLength) {
+        raiseUnread(rows.keyArray(), rows.keyOffset(), keyLength);
+        delegate = null; // the view closes it
+        if (opened == Reach.ALL) {
+            backoff = candidates >= GOOD_SCAN_CANDIDATES ? 1 : Math.min(BACKOFF_MAX, 2 * backoff);
+            lookupsBeforeScan = (backoff - 1) * Math.max(1, scope.view.view().runs.count());
+        }
+    }
+
+    private void raiseUnread(byte[] key, int offset, int length) {
+        if (RowKeys.compare(key, offset, length, unread) > 0) {
+            unread.clear().writeBytes(key, offset, length);
+        }
     }
 
     @Override
     public void skipTo(byte[] key, int offset, int length) {
-        if (RowKeys.compare(start.array(), 0, start.length(), key, offset, length) < 0) {
-            start.clear().writeBytes(key, offset, length);
+        raiseUnread(key, offset, length);
+        if (delegate != null) {
+            delegate.skipTo(key, offset, length);
         }
-        if (kind != Kind.END) {
-            source().skipTo(key, offset, length);
-        }
-        places.skipTo(key, offset, length);
     }
 
     @Override
@@ -153,7 +315,8 @@ public final class NarrowedCursor extends ForwardingCursor {
     public void close() {
         super.close();
         delegate = null;
-        places.close();
+        plan.close();
+        reach = Reach.NONE;
         kind = Kind.END;
     }
 }

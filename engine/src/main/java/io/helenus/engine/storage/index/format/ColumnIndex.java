@@ -307,6 +307,14 @@ public final class ColumnIndex implements IndexedTerms {
     }
 
     @Override
+    public boolean isOfRowValue() {
+        return terms == null
+                && vectors == null
+                && !column.isMultiCell()
+                && (column.kind() == ColumnKind.REGULAR || column.kind() == ColumnKind.CLUSTERING);
+    }
+
+    @Override
     public void collect(IndexedEntry entry, PostingCollector out) {
         switch (column.kind()) {
             case PARTITION_KEY -> collectFromPartition(entry, out);

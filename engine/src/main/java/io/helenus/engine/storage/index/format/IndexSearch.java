@@ -1,6 +1,7 @@
 package io.helenus.engine.storage.index.format;
 
 import io.helenus.sstable.model.ByteWriter;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /// The target of an index search: one term, a range of terms, or the nearest neighbours of a vector. Immutable; its
@@ -12,6 +13,9 @@ public final class IndexSearch {
         TERM,
         NEAREST
     }
+
+    /// Equal for searches that have the same target.
+    public record Key(int index, Kind kind, ByteBuffer from, ByteBuffer to) {}
 
     private static final int NEAREST_BYTES = Integer.BYTES + Long.BYTES;
     private static final byte[] FIRST = {1}; // after the row that says nothing
@@ -71,6 +75,10 @@ public final class IndexSearch {
         byte[] after = Arrays.copyOf(term, last + 1);
         after[last]++;
         return after;
+    }
+
+    public Key key() {
+        return new Key(index, kind, ByteBuffer.wrap(from), ByteBuffer.wrap(to));
     }
 
     /// Which index of the table.

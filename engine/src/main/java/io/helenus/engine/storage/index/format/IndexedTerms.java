@@ -16,6 +16,11 @@ public interface IndexedTerms {
         return null;
     }
 
+    /// Whether a row has at most one term, which is the unanalysed value of a cell or clustering column.
+    default boolean isOfRowValue() {
+        return false;
+    }
+
     /// Gives the postings that an entry alone is reason for.
     void collect(IndexedEntry entry, PostingCollector out);
 }

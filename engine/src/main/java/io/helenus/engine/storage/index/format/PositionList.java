@@ -13,10 +13,6 @@ public final class PositionList implements PositionIterator {
         this.places = places;
     }
 
-    public int count() {
-        return places.size();
-    }
-
     @Override
     public boolean next() {
         at = Math.min(at + 1, places.size());

@@ -44,6 +44,11 @@ public abstract class PostingCollector {
         add(posting.array(), posting.length());
     }
 
+    /// Passes the term to [#add] without a position.
+    final void addTermAlone() {
+        add(posting.array(), endTerm());
+    }
+
     private int endTerm() {
         int term = Math.min(posting.length(), Postings.TERM_BYTES_MAX);
         posting.setLength(term);

@@ -5,131 +5,106 @@ import io.helenus.sstable.model.RowKeys;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
-/// Iterates over the positions that match a range of terms. Postings are ordered by term, so it scans all of them and
-/// keeps the first few thousand positions in memory. When those are consumed, it scans again.
+/// Orders the positions that match a range of terms, whose postings are ordered by term. It is filled first and iterated
+/// afterwards. Only the lowest positions that fit its memory are kept, and only the consumed ones are sorted.
 public final class RangePositions implements PositionIterator {
-    /// Opens a walk over all parts of the index.
-    public interface Source {
-        Postings[] open();
+    private static final int OVERHEAD_BYTES = 48;
+    private static final int PIVOT_SAMPLES = 15;
+
+    private static final class Position implements Comparable<Position> {
+        final long token;
+        final byte[] key;
+
+        Position(byte[] key) {
+            this.key = key;
+            token = ByteWriter.getLong(key, 0);
+        }
+
+        @Override
+        public int compareTo(Position other) {
+            int order = Long.compareUnsigned(token, other.token);
+            return order != 0 ? order : Arrays.compareUnsigned(key, other.key);
+        }
     }
 
-    private static final int KEPT_MAX = 8 << 10;
+    private final int bytesMax;
+    private final List<Position> added = new ArrayList<>();
+    private long bytes;
+    private @Nullable Position last; // null unless later positions have been discarded
+    private @Nullable PriorityQueue<Position> heap;
+    private byte[] current = {};
 
-    private final Source source;
-    private final int keptMax;
-    private List<byte[]> kept = List.of();
-    private int at = -1;
-    private boolean hasMore = true;
-    private byte[] from = {}; // the first place that is wanted
-
-    public RangePositions(Source source) {
-        this(source, KEPT_MAX);
+    public RangePositions(int bytesMax) {
+        this.bytesMax = bytesMax;
     }
 
-    RangePositions(Source source, int keptMax) {
-        this.source = source;
-        this.keptMax = keptMax;
+    /// Copies a position, which may have been added before.
+    public void add(byte[] array, int offset, int length) {
+        if (last != null
+                && RowKeys.compare(array, offset, length, last.key, 0, last.key.length) >= 0) {
+            return;
+        }
+        added.add(new Position(Arrays.copyOfRange(array, offset, offset + length)));
+        bytes += OVERHEAD_BYTES + length;
+        if (bytes > bytesMax && added.size() >= PIVOT_SAMPLES) {
+            discardUpperHalf();
+        }
+    }
+
+    private void discardUpperHalf() {
+        Position[] samples = new Position[PIVOT_SAMPLES];
+        Arrays.setAll(samples, i -> added.get(i * added.size() / PIVOT_SAMPLES));
+        Arrays.sort(samples);
+        Position pivot = samples[PIVOT_SAMPLES / 2];
+        added.removeIf(each -> each.compareTo(pivot) >= 0);
+        added.add(pivot);
+        last = pivot;
+        bytes = 0;
+        for (Position each : added) {
+            bytes += OVERHEAD_BYTES + each.key.length;
+        }
+    }
+
+    /// Whether positions after the last one may have been discarded.
+    public boolean isTruncated() {
+        return last != null;
+    }
+
+    private PriorityQueue<Position> heap() {
+        if (heap == null) {
+            heap = new PriorityQueue<>(added);
+            added.clear();
+        }
+        return heap;
     }
 
     @Override
     public boolean next() {
-        at++;
-        while (at == kept.size()) {
-            if (!hasMore) {
-                return false;
-            }
-            collect();
-            at = 0;
-        }
-        return true;
-    }
-
-    /// Gathers the first places from `from` on.
-    private void collect() {
-        List<byte[]> found = new ArrayList<>();
-        byte[] limit = null; // places from it on are for later
-        Postings[] parts = source.open();
-        try {
-            for (Postings part : parts) {
-                while (part.next()) {
-                    if (isWanted(part, limit)) {
-                        int place = part.placeOffset();
-                        found.add(
-                                Arrays.copyOfRange(
-                                        part.array(), place, place + part.placeLength()));
-                        if (found.size() >= 2 * keptMax) {
-                            limit = cut(found, limit);
-                        }
-                    }
-                }
-            }
-        } finally {
-            for (Postings part : parts) {
-                part.close();
+        for (Position next = heap().poll(); next != null; next = heap().poll()) {
+            if (!Arrays.equals(next.key, current)) {
+                current = next.key;
+                return true;
             }
         }
-        limit = cut(found, limit);
-        kept = found;
-        hasMore = limit != null;
-        if (limit != null) {
-            from = limit;
-        }
-    }
-
-    private boolean isWanted(Postings part, byte @Nullable [] limit) {
-        byte[] array = part.array();
-        int offset = part.placeOffset();
-        int length = part.placeLength();
-        return RowKeys.compare(array, offset, length, from, 0, from.length) >= 0
-                && (limit == null
-                        || RowKeys.compare(array, offset, length, limit, 0, limit.length) < 0);
-    }
-
-    /// Leaves the first ones, in order.
-    ///
-    /// @param known what came after them before
-    /// @return what comes after them, or null if there is nothing
-    private byte @Nullable [] cut(List<byte[]> found, byte @Nullable [] known) {
-        sort(found);
-        if (found.size() <= keptMax) {
-            return known;
-        }
-        byte[] limit = found.get(keptMax);
-        found.subList(keptMax, found.size()).clear();
-        return limit;
-    }
-
-    /// Each once.
-    private static void sort(List<byte[]> found) {
-        found.sort(Arrays::compareUnsigned);
-        int count = 0;
-        for (byte[] place : found) {
-            if (count == 0 || !Arrays.equals(found.get(count - 1), place)) {
-                found.set(count++, place);
-            }
-        }
-        found.subList(count, found.size()).clear();
+        return false;
     }
 
     @Override
     public void skipTo(byte[] key, int offset, int length) {
-        while (at + 1 < kept.size() && isBefore(kept.get(at + 1), key, offset, length)) {
-            at++;
+        for (Position next = heap().peek();
+                next != null
+                        && RowKeys.compare(next.key, 0, next.key.length, key, offset, length) < 0;
+                next = heap().peek()) {
+            heap().remove();
         }
-        if (isBefore(from, key, offset, length)) {
-            from = new ByteWriter(length).writeBytes(key, offset, length).toArray();
-        }
-    }
-
-    private static boolean isBefore(byte[] place, byte[] key, int offset, int length) {
-        return RowKeys.compare(place, 0, place.length, key, offset, length) < 0;
     }
 
     @Override
     public byte[] array() {
-        return kept.get(at);
+        return current;
     }
 
     @Override
@@ -139,11 +114,11 @@ public final class RangePositions implements PositionIterator {
 
     @Override
     public int length() {
-        return kept.get(at).length;
+        return current.length;
     }
 
     @Override
     public void close() {
-        // Its walks are closed when they have ended.
+        // It pins nothing.
     }
 }

@@ -2,9 +2,14 @@ package io.helenus.engine.storage.index.format;
 
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowKeys;
+import java.util.function.IntConsumer;
 
 /// Iterates over the positions that match one term, merged from all parts of an index.
 public final class TermPositions implements PositionIterator {
+    /// A skip often ends at one of the next postings, and a step is cheaper than a seek.
+    private static final int STEPS_BEFORE_SEEK = 2;
+
+    private final IntConsumer counter;
     private final byte[] term;
     private final Postings[] parts;
     private int open; // the first so many have a posting
@@ -12,7 +17,9 @@ public final class TermPositions implements PositionIterator {
     private final ByteWriter place = new ByteWriter(64);
 
     /// @param parts opened over that term
-    public TermPositions(byte[] term, Postings[] parts) {
+    /// @param counter receives the number of postings that are decoded; may throw
+    public TermPositions(byte[] term, Postings[] parts, IntConsumer counter) {
+        this.counter = counter;
         this.term = term;
         this.parts = parts;
     }
@@ -55,6 +62,8 @@ public final class TermPositions implements PositionIterator {
             open--;
             parts[part] = parts[open];
             parts[open] = stepped;
+        } else {
+            counter.accept(1);
         }
     }
 
@@ -72,8 +81,10 @@ public final class TermPositions implements PositionIterator {
             return;
         }
         for (int i = open - 1; i >= 0; i--) {
-            if (compare(i, key, offset, length) < 0) {
-                parts[i].skipTo(term, key, offset, length);
+            for (int steps = 0; i < open && compare(i, key, offset, length) < 0; steps++) {
+                if (steps == STEPS_BEFORE_SEEK) {
+                    parts[i].skipTo(term, key, offset, length);
+                }
                 step(i);
             }
         }
