@@ -78,4 +78,9 @@ public final class ElementView {
     public CellView cell() {
         return cell;
     }
+
+    /// The bytes of an entry's key after its row's position, given the entry's value; 0 for a row.
+    public static int suffixLength(byte[] value, int offset) {
+        return value[offset] < 0 ? (int) Cells.varint(value, offset + 1) : 0;
+    }
 }

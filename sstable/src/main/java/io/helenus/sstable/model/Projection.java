@@ -45,4 +45,11 @@ public final class Projection {
     void countOmitted(int bytes) {
         omittedBytes += bytes;
     }
+
+    /// Whether a source may replace the value of a row's cell by an empty one. If so, the value counts as omitted.
+    public boolean omitValue(CellView cell) {
+        boolean omits = cell.valueLength > VALUE_BYTES_KEPT && isUnneeded(cell.columnId);
+        omittedBytes += omits ? cell.valueLength : 0;
+        return omits;
+    }
 }

@@ -57,7 +57,7 @@ public final class RowReconciler {
     /// that the other has. That is the usual result of an overwrite, and nothing has to be written for it.
     ///
     /// @return positive for `a`, negative for `b`, 0 if they need [#merge]
-    int superseding(byte[] a, int aOffset, int aLength, byte[] b, int bOffset, int bLength) {
+    public int superseding(byte[] a, int aOffset, int aLength, byte[] b, int bOffset, int bLength) {
         if (((a[aOffset] | b[bOffset]) & ~(Cells.ROW_LIVENESS | Cells.ROW_LIVENESS_EXPIRES)) != 0) {
             return 0; // elements, row deletions and spellings
         }

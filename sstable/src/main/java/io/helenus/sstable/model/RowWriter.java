@@ -189,6 +189,16 @@ public final class RowWriter {
         return this;
     }
 
+    /// Copies a cell that is neither a tombstone nor a counter, with an empty value.
+    public RowWriter copyWithoutValue(CellView cell) {
+        cellHeader(cell.columnId, cell.flags & Cells.CELL_EXPIRES, cell.timestamp);
+        if (cell.expires()) {
+            out.writeVarint(cell.ttl).writeInt(cell.time);
+        }
+        out.writeByte(0);
+        return this;
+    }
+
     /// Must be called once after the last cell.
     public void end() {
         if (count < 0x80) {

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// reuse the chunks of flushed ones, without clearing them. Thread-safe; the lock is taken once per chunk.
 public final class ChunkPool {
     private static final int CHUNK_BITS = 16;
+    private static final int EXTENT_CHUNKS_MAX = 32;
 
     /// Leaves space for a slab's header within a power of two.
     static final int CHUNK_BYTES = (1 << CHUNK_BITS) - SlabSize.HEADER_BYTES;
@@ -50,6 +51,38 @@ public final class ChunkPool {
         free.clear(number);
         owned.set(number);
         return chunk(number);
+    }
+
+    /// The size of what [#takeExtent] returns.
+    int extentBytes() {
+        return Math.min(slabChunks, EXTENT_CHUNKS_MAX) * CHUNK_BYTES;
+    }
+
+    /// Takes adjacent chunks of one slab, for blocks that are larger than half a chunk.
+    synchronized Chunk takeExtent(BitSet owned) {
+        int count = extentBytes() / CHUNK_BYTES;
+        int first = freeExtent(count);
+        if (first < 0) {
+            addSlab();
+            first = freeExtent(count);
+        }
+        if (isEmpty(first / slabChunks)) {
+            emptyBytes -= slabBytes();
+        }
+        free.clear(first, first + count);
+        owned.set(first, first + count);
+        Chunk chunk = chunk(first);
+        return new Chunk(chunk.array, chunk.start, extentBytes());
+    }
+
+    /// Extents are aligned, so none crosses slabs. Returns -1 if none is free.
+    private int freeExtent(int count) {
+        for (int at = free.nextSetBit(0); at >= 0; at = free.nextSetBit(at - at % count + count)) {
+            if (at % count == 0 && free.nextClearBit(at) >= at + count) {
+                return at;
+            }
+        }
+        return -1;
     }
 
     private void addSlab() {

@@ -195,6 +195,19 @@ public final class Memtable {
         }
     }
 
+    /// Whether a mutation after a sequence of its stripe may have changed a range of one partition. The caller
+    /// [holds][MemtableCursor#hold] the stripe, unless the memtable is at rest.
+    public boolean hasChangeAfter(long sequence, byte[] from, byte[] to) {
+        Stripe stripe = stripe(stripeOf(from, 0, from.length));
+        return stripe != null && stripe.hasChangeAfter(sequence, from, to);
+    }
+
+    /// The sequence of the last mutation of a key's stripe.
+    public long sequence(byte[] key) {
+        Stripe stripe = stripe(stripeOf(key, 0, key.length));
+        return stripe == null ? 0 : stripe.published();
+    }
+
     /// Indexes that it has a part of, from its first entry on.
     public List<IndexedTerms> indexes() {
         return indexes;

@@ -4,8 +4,10 @@ import io.helenus.engine.util.Preconditions;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.CursorItem;
 import io.helenus.sstable.model.ElementView;
+import io.helenus.sstable.model.Projection;
 import io.helenus.sstable.model.RowKeys;
 import io.helenus.sstable.model.ValueCursor;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /// A cursor over a range of a memtable, in either direction. While it is in a stripe, it pins the sequence that it read
@@ -15,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 /// as stored, even if a deletion shadows them. At the end, the before and after deletions are the deletion that extends
 /// beyond the range, because even an empty range may be covered by one.
 public final class MemtableCursor extends ValueCursor {
+    /// A closed cursor keeps no larger buffer.
+    private static final int KEPT_BYTES_MAX = 128 << 10;
+
     private final MemtableReaders readers;
     private final StripePin pin;
 
@@ -62,6 +67,9 @@ public final class MemtableCursor extends ValueCursor {
     private byte[] skipKey = NOTHING;
     private boolean prefetches;
     private boolean skipsDeleted;
+    private @Nullable Projection projection;
+    private @Nullable LargeRowReader largeRows; // null until it meets an overlay
+    private final ByteWriter largeRow = new ByteWriter(0);
 
     public MemtableCursor(MemtableReaders readers) {
         this.readers = readers;
@@ -85,6 +93,12 @@ public final class MemtableCursor extends ValueCursor {
     /// cursor must not let go earlier.
     public MemtableCursor heldBy(MemtableCursor other) {
         holder = other;
+        return this;
+    }
+
+    /// Lets this cursor omit unneeded values that it would have to copy, until it is closed.
+    public MemtableCursor projecting(@Nullable Projection applied) {
+        projection = applied;
         return this;
     }
 
@@ -530,9 +544,50 @@ public final class MemtableCursor extends ValueCursor {
         setValue(
                 in.chunk(entryVersion), in.valueOffset(entryVersion), in.valueLength(entryVersion));
         prefetcher.expect(valueLength);
+        if (in.base(entryVersion) != 0) {
+            showOverlay();
+        }
         setKind(ElementView.kind(valueArray, valueOffset));
         moveEntry();
         takeEntry();
+    }
+
+    private void showOverlay() {
+        if (largeRows == null) {
+            largeRows = new LargeRowReader();
+        }
+        LargeRowReader.Omissions omissions = projection == null ? LargeRowReader.Omissions.NONE : projection::omitValue;
+        largeRows.read(memory(), entryVersion, omissions, largeRow);
+        setValue(largeRow.array(), 0, largeRow.length());
+    }
+
+    /// Finds the next item of the partition, from the current entry on, that is a boundary or has something newer than a
+    /// timestamp. The cursor does not move.
+    ///
+    /// @param out gets the item's key
+    /// @return the bytes of that key without an element's suffix; 0 if there is no such item
+    public int peekNewer(long timestamp, ByteWriter out) {
+        byte[] next = bound;
+        out.clear().writeBytes(key.array(), 0, prefixLength);
+        if (next == null) {
+            out.writeByte(reversed ? 0 : 0xff);
+        } else {
+            out.writeBytes(next);
+        }
+        byte[] near = key.toArray();
+        NewerEntrySearch search =
+                reversed
+                        ? new NewerEntrySearch(stripe(), partition, out.toArray(), Arrays.copyOf(near, near.length + 1))
+                        : new NewerEntrySearch(stripe(), partition, near, out.toArray());
+        int found = search.newerThan(timestamp, sequence, reversed);
+        if (found == 0) {
+            return next == null ? 0 : out.length();
+        }
+        StripeMemory in = memory();
+        int block = in.word(found);
+        out.setLength(prefixLength).writeBytes(in.chunk(block), in.bytesOffset(block), in.bytesLength(block));
+        int version = in.versionAt(found, sequence);
+        return out.length() - ElementView.suffixLength(in.chunk(version), in.valueOffset(version));
     }
 
     private void showBound() {
@@ -675,6 +730,11 @@ public final class MemtableCursor extends ValueCursor {
     public void close() {
         finish();
         skipsDeleted = false;
+        projection = null;
+        largeRows = null;
+        if (largeRow.array().length > KEPT_BYTES_MAX) {
+            largeRow.release();
+        }
         holder = null;
         heldIndex = -1;
         heldStripe = null;

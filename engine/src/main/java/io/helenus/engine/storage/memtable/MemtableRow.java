@@ -1,27 +1,40 @@
 package io.helenus.engine.storage.memtable;
 
+import io.helenus.sstable.model.ByteWriter;
+import io.helenus.sstable.model.CellView;
+import io.helenus.sstable.model.Projection;
 import io.helenus.sstable.model.RowCursor;
+import io.helenus.sstable.model.RowReader;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /// The result of looking up one entry in a memtable. Reusable; not thread-safe.
 public final class MemtableRow {
     final RangeDeletions.Walk walk = new RangeDeletions.Walk();
-    private byte[] value = {};
-    private int valueLength;
+    private final ByteWriter value = new ByteWriter(0);
+    private int @Nullable [] wanted;
     long deletionTimestamp;
     int deletionTime;
 
+    /// Lets the next lookups replace the large values of other columns by empty ones.
+    ///
+    /// @param columns ids in ascending order; null for all
+    public void select(int @Nullable [] columns) {
+        wanted = columns;
+    }
+
     /// Whether there is a value. A deletion is not applied to it.
     public boolean isFound() {
-        return valueLength > 0;
+        return value.length() > 0;
     }
 
     /// Begins with a copy of the stored value. It changes with the next read.
     public byte[] valueArray() {
-        return value;
+        return value.array();
     }
 
     public int valueLength() {
-        return valueLength;
+        return value.length();
     }
 
     /// Of the range deletion that covers the entry, or [RowCursor#NO_DELETION].
@@ -34,16 +47,27 @@ public final class MemtableRow {
     }
 
     void clear() {
-        valueLength = 0;
+        value.clear();
         deletionTimestamp = RowCursor.NO_DELETION;
         deletionTime = 0;
     }
 
-    void setValue(byte[] from, int offset, int length) {
-        if (value.length < length) {
-            value = new byte[Math.max(length, 2 * value.length)];
+    void setValue(StripeMemory memory, int version) {
+        byte[] array = memory.chunk(version);
+        int offset = memory.valueOffset(version);
+        int length = memory.valueLength(version);
+        if (memory.base(version) != 0
+                || (length >= EntryUpdate.LARGE_BYTES && wanted != null && array[offset] >= 0)) {
+            new LargeRowReader().read(memory, version, this::omits, value);
+        } else {
+            value.writeBytes(array, offset, length);
         }
-        System.arraycopy(from, offset, value, 0, length);
-        valueLength = length;
+    }
+
+    private boolean omits(CellView cell) {
+        return wanted != null
+                && cell.valueLength() > Projection.VALUE_BYTES_KEPT
+                && cell.columnId() < RowReader.FIRST_HIDDEN
+                && Arrays.binarySearch(wanted, cell.columnId()) < 0;
     }
 }

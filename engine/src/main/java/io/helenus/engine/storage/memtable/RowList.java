@@ -16,7 +16,7 @@ import java.util.Arrays;
 /// | node   | 2          | entry                                                                  |
 /// |        | 1          | next node                                                              |
 /// |        | 1          | previous node, 0 at the first                                          |
-/// |        | its levels | next node at level 1 and up                                            |
+/// |        | its levels | next node at level 1 and up, each with its [ListSummaries]             |
 ///
 /// A list that needs more levels moves to a larger record. A reader that still uses the old record is at a sequence for
 /// which the newer entries are invisible.
@@ -30,6 +30,7 @@ final class RowList {
     private static final int NODE_WORDS = 4;
 
     private final StripeMemory memory;
+    private final ListSummaries summaries;
     private final int[] path = new int[LEVELS_MAX]; // the holder's
 
     /// The holder's: whether the last node went to the front of its list, as in a time series in descending order.
@@ -37,9 +38,18 @@ final class RowList {
 
     RowList(StripeMemory memory) {
         this.memory = memory;
+        summaries = new ListSummaries(memory);
     }
 
     // ---- Reading
+
+    ListSummaries summaries() {
+        return summaries;
+    }
+
+    int levels(int list) {
+        return memory.wordAcquire(list);
+    }
 
     int first(int list) {
         return memory.wordAcquire(list + LINKS);
@@ -103,8 +113,13 @@ final class RowList {
     }
 
     /// The word with the link of a level, of a node or of the list itself.
-    private static int linkWord(int list, int record, int level) {
-        return record == list || level == 0 ? record + LINKS + level : record + PREVIOUS + level;
+    static int linkWord(int list, int record, int level) {
+        return record + (record == list || level == 0 ? LINKS + level : nodeWords(level - 1));
+    }
+
+    private static int nodeWords(int level) {
+        int summarized = Math.max(0, level + 1 - ListSummaries.LEVEL_MIN);
+        return NODE_WORDS + level + summarized * ListSummaries.WORDS;
     }
 
     // ---- The holder's
@@ -160,15 +175,55 @@ final class RowList {
     /// Finds the entry at a position, or links a new one without a version.
     ///
     /// @param level of the node if it is new; the list has room for it
-    int findOrInsert(int list, byte[] key, int offset, int length, int level) {
+    int findOrInsert(int list, byte[] key, int offset, int length, int level, NewestTimestamp timestamps) {
         int found = locate(list, key, offset, length);
         if (found != 0) {
             return found;
         }
-        int node = memory.newWords(NODE_WORDS + level);
+        int node = memory.newWords(nodeWords(level));
         memory.initEntry(node, key, offset, length);
-        link(list, node, level);
+        link(list, node, level, timestamps);
         return node;
+    }
+
+    /// Raises the summaries above the node that [#findOrInsert] returned last, which has its new version.
+    void summarize(int list, int node, long sequence, NewestTimestamp timestamps) {
+        int levels = memory.word(list);
+        if (levels <= ListSummaries.LEVEL_MIN) {
+            return;
+        }
+        long timestamp = timestamps.of(memory, memory.head(node));
+        for (int level = ListSummaries.LEVEL_MIN; level < levels; level++) {
+            int before = path[level];
+            int owner = memory.word(linkWord(list, before, level)) == node ? node : before;
+            if (owner != list) {
+                summaries.raise(linkWord(list, owner, level), timestamp, sequence);
+            }
+        }
+    }
+
+    /// Summarizes the nodes that a new node takes over from its predecessor's segment. Lower levels come first.
+    private void initSummary(int list, int node, int level, NewestTimestamp timestamps) {
+        int link = linkWord(list, node, level);
+        int limit = memory.word(link);
+        summaries.clear(link);
+        if (next(node) == limit) {
+            return;
+        }
+        if (path[level] != list) {
+            summaries.include(link, linkWord(list, path[level], level));
+        } else if (level == ListSummaries.LEVEL_MIN) {
+            for (int each = next(node); each != limit; each = next(each)) {
+                int head = memory.head(each);
+                summaries.raise(link, timestamps.of(memory, head), memory.sequence(head));
+            }
+        } else {
+            for (int each = node; each != limit; ) {
+                int lower = linkWord(list, each, level - 1);
+                summaries.include(link, lower);
+                each = memory.word(lower);
+            }
+        }
     }
 
     private int locate(int list, byte[] key, int offset, int length) {
@@ -180,14 +235,11 @@ final class RowList {
         int capacity = memory.word(list + CAPACITY);
         int end = memory.word(last(list, capacity, 0));
         int atEnd = memory.comparePosition(end, key, offset, length);
-        if (atEnd == 0) {
-            return end;
-        }
-        if (atEnd < 0) {
+        if (atEnd <= 0) {
             for (int i = 0; i < levels; i++) {
                 path[i] = memory.word(last(list, capacity, i));
             }
-            return 0;
+            return atEnd == 0 ? end : 0;
         }
         int before = list;
         int notBefore = 0;
@@ -225,6 +277,9 @@ final class RowList {
             }
             if (next == node) {
                 int after = memory.word(linkWord(list, node, level));
+                if (level >= ListSummaries.LEVEL_MIN && before != list) {
+                    summaries.include(linkWord(list, before, level), linkWord(list, node, level));
+                }
                 memory.setWordRelease(linkWord(list, before, level), after);
                 if (after == 0) {
                     memory.setWord(last(list, capacity, level), before);
@@ -236,7 +291,7 @@ final class RowList {
         assert before != list : "the first node was unlinked";
     }
 
-    private void link(int list, int node, int level) {
+    private void link(int list, int node, int level, NewestTimestamp timestamps) {
         int capacity = memory.word(list + CAPACITY);
         int levels = memory.word(list);
         for (int i = levels; i <= level; i++) {
@@ -248,6 +303,9 @@ final class RowList {
         for (int i = 0; i <= level; i++) {
             int next = memory.word(linkWord(list, path[i], i));
             memory.setWord(linkWord(list, node, i), next);
+            if (i >= ListSummaries.LEVEL_MIN) {
+                initSummary(list, node, i, timestamps);
+            }
             if (next == 0) {
                 memory.setWord(last(list, capacity, i), node);
             }

@@ -6,7 +6,6 @@ import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.ElementView;
 import io.helenus.sstable.model.RowCursor.Kind;
 import io.helenus.sstable.model.RowKeys;
-import io.helenus.sstable.model.RowReconciler;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.ArrayList;
@@ -64,8 +63,8 @@ final class Stripe {
         static final ThreadLocal<Scratch> CURRENT = ThreadLocal.withInitial(Scratch::new);
 
         final MutationReader reader = new MutationReader();
-        final RowReconciler reconciler = new RowReconciler();
-        final ByteWriter merged = new ByteWriter();
+        final EntryUpdate update = new EntryUpdate();
+        final NewestTimestamp timestamps = new NewestTimestamp();
     }
 
     // Constant after construction.
@@ -273,7 +272,7 @@ final class Stripe {
             throw e;
         }
         PUBLISHED.setRelease(this, sequence);
-        if (Math.max(length, scratch.merged.length()) > KEPT_BYTES_MAX
+        if (Math.max(length, scratch.update.retainedBytes()) > KEPT_BYTES_MAX
                 || mutation.length > SHARED_BUFFER_BYTES_MAX) {
             dropScratch();
         }
@@ -308,13 +307,14 @@ final class Stripe {
         }
         int level = randomLevel();
         int list = lists.withRoom(rows, level);
-        int node = lists.findOrInsert(list, mutation, offset, length, level);
+        int node = lists.findOrInsert(list, mutation, offset, length, level, scratch.timestamps);
         if (memory.head(node) != 0
                 && ElementView.kind(mutation, reader.valueOffset()) == Kind.COLUMN_DELETION) {
             shadowed = shadowed == null ? new ShadowedElements(memory, lists) : shadowed;
             shadowed.add(partition, node);
         }
         putVersion(scratch, node, mutation, sequence);
+        lists.summarize(list, node, sequence, scratch.timestamps);
         if (list != memory.rows(partition)) {
             memory.setRows(partition, list);
         }
@@ -331,7 +331,7 @@ final class Stripe {
 
     private int newVersion(Scratch scratch, byte[] mutation, long sequence) {
         MutationReader reader = scratch.reader;
-        return memory.newVersion(sequence, 0, mutation, reader.valueOffset(), reader.valueLength());
+        return memory.newVersion(sequence, 0, 0, mutation, reader.valueOffset(), reader.valueLength());
     }
 
     /// The scratch objects refer to the last mutation, which no budget counts.
@@ -344,37 +344,27 @@ final class Stripe {
 
     private void update(Scratch scratch, int entry, int head, byte[] mutation, long sequence) {
         MutationReader reader = scratch.reader;
-        byte[] old = memory.chunk(head);
-        int oldOffset = memory.valueOffset(head);
-        int oldLength = memory.valueLength(head);
-        ByteWriter merged = scratch.merged.clear();
-        scratch.reconciler.merge(
-                old,
-                oldOffset,
-                oldLength,
-                mutation,
-                reader.valueOffset(),
-                reader.valueLength(),
-                merged);
-        byte[] value = merged.array();
-        int length = merged.length();
-        if (Arrays.equals(old, oldOffset, oldOffset + oldLength, value, 0, length)) {
+        EntryUpdate next = scratch.update;
+        boolean isPublished = memory.sequence(head) != sequence;
+        int at = reader.valueOffset();
+        if (!next.compute(memory, head, isPublished, mutation, at, reader.valueLength())) {
             return;
         }
-        if (memory.sequence(head) == sequence) {
-            // It is not published: readers look at its header and pass on to older ones.
-            if (!memory.setValue(head, value, length)) {
-                int older = memory.older(head);
-                int version = memory.newVersion(sequence, older, value, 0, length);
-                memory.setHead(entry, version);
-                replaceSuperseding(head, version);
-                bury(head, sequence);
-            }
+        // Readers look only at the header of an unpublished version, and pass on to older ones.
+        if (!isPublished && memory.setValue(head, next.base, next.array, next.offset, next.length)) {
             return;
         }
-        int version = memory.newVersion(sequence, head, value, 0, length);
+        int older = isPublished ? head : memory.older(head);
+        int version = memory.newVersion(sequence, older, next.base, next.array, next.offset, next.length);
         memory.setHead(entry, version);
-        supersede(version, sequence, StripeMemory.VERSION_HEADER_BYTES + oldLength);
+        if (isPublished) {
+            int lastBase = memory.base(head);
+            int obsolete = lastBase != 0 && next.base == 0 ? lastBase : head;
+            supersede(version, sequence, StripeMemory.VERSION_HEADER_BYTES + memory.valueLength(obsolete));
+        } else {
+            replaceSuperseding(head, version);
+            bury(head, sequence);
+        }
     }
 
     private void deleteRange(Scratch scratch, int partition, byte[] mutation, long sequence) {
@@ -384,7 +374,7 @@ final class Stripe {
         int number = memory.deletions(partition);
         Version<RangeDeletions> head = deletionsOf(number);
         RangeDeletions old = head == null ? RangeDeletions.NONE : head.value;
-        RangeDeletions changed = old.with(start, end, reader.timestamp(), reader.deletionTime());
+        RangeDeletions changed = old.with(start, end, reader.timestamp(), reader.deletionTime(), sequence);
         if (changed == old) {
             return;
         }
@@ -431,6 +421,17 @@ final class Stripe {
         Version<RangeDeletions> version =
                 Version.at(deletionsOf(memory.deletions(partition)), sequence);
         return version == null ? RangeDeletions.NONE : version.value;
+    }
+
+    /// Whether a mutation after a sequence may have changed a range of one partition. Needs a pin, or a stripe at rest.
+    boolean hasChangeAfter(long sequence, byte[] from, byte[] to) {
+        int prefix = RowKeys.partitionLength(from, 0);
+        int partition = published() <= sequence ? 0 : partitions.find(from, 0, prefix);
+        if (partition == 0) {
+            return false;
+        }
+        return deletionsAt(partition, Long.MAX_VALUE).hasChangeAfter(sequence, from, to, prefix)
+                || new NewerEntrySearch(this, partition, from, to).hasChangeAfter(sequence);
     }
 
     private static byte[] slice(byte[] array, int offset, int length) {
@@ -511,7 +512,14 @@ final class Stripe {
     private void cut(int version) {
         int older = memory.older(version);
         memory.setOlder(version, 0);
-        memory.freeVersion(older);
+        int base = memory.base(version);
+        int olderBase = memory.base(older);
+        if (olderBase != 0 && olderBase != base) {
+            memory.freeVersion(olderBase);
+        }
+        if (older != base) {
+            memory.freeVersion(older);
+        }
     }
 
     private void cut(Version<RangeDeletions> version) {
@@ -560,10 +568,7 @@ final class Stripe {
         int entry = findEntry(partition, key, offset, length);
         int version = entry == 0 ? 0 : memory.versionAt(entry, sequence);
         if (version != 0) {
-            out.setValue(
-                    memory.chunk(version),
-                    memory.valueOffset(version),
-                    memory.valueLength(version));
+            out.setValue(memory, version);
         }
     }
 

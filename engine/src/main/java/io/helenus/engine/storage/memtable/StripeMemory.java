@@ -33,8 +33,9 @@ import java.util.BitSet;
 /// |----------|------|--------------------------------------------------------------------------|
 /// | sequence | i64  | of the mutation that made it                                             |
 /// | older    | u32  | block of the version that it superseded; 0 if none, or nobody needs it   |
-/// | length   | i32  | of the value                                                             |
+/// | length   | i32  | of the value; the top bit marks an overlay ([EntryUpdate])               |
 /// | value    | n    | an entry, see [io.helenus.sstable.model]                                 |
+/// | base     | u32  | only in an overlay: block of the version that has the rest of the row    |
 ///
 /// Words and blocks are stored in chunks that double in size up to the chunk size of the [ChunkPool], so a stripe with
 /// few rows is small. A block larger than half of such a chunk gets its own chunk. Freed versions are reused by size.
@@ -55,6 +56,7 @@ final class StripeMemory {
 
     private static final int OLDER = 8;
     private static final int LENGTH = 12;
+    private static final int OVERLAY = Integer.MIN_VALUE;
 
     private static final int UNIT_BITS = 3;
     private static final int WORD_BITS = 14;
@@ -423,15 +425,32 @@ final class StripeMemory {
 
     // ---- Versions
 
-    int newVersion(long sequence, int older, byte[] value, int offset, int length) {
-        int version = newVersionBlock(VERSION_HEADER_BYTES + length);
+    /// @param base 0 unless the value is an overlay
+    int newVersion(long sequence, int older, int base, byte[] value, int offset, int length) {
+        int size = versionBytes(base, length);
+        // The arena cannot take a large block back, so only an entry's first version comes from it.
+        int version =
+                older == 0 && size > BLOCK_BYTES_MAX
+                        ? addChunk(arena.takeLarge(rounded(size))) << BLOCK_BITS
+                        : newVersionBlock(size);
         byte[] chunk = chunk(version);
         int at = offset(version);
         Blocks.setLong(chunk, at, sequence);
         Blocks.setInt(chunk, at + OLDER, older);
-        Blocks.setInt(chunk, at + LENGTH, length);
-        System.arraycopy(value, offset, chunk, at + VERSION_HEADER_BYTES, length);
+        writeValue(chunk, at, base, value, offset, length);
         return version;
+    }
+
+    private static int versionBytes(int base, int length) {
+        return VERSION_HEADER_BYTES + length + (base == 0 ? 0 : Integer.BYTES);
+    }
+
+    private static void writeValue(byte[] chunk, int at, int base, byte[] value, int offset, int length) {
+        Blocks.setInt(chunk, at + LENGTH, base == 0 ? length : length | OVERLAY);
+        System.arraycopy(value, offset, chunk, at + VERSION_HEADER_BYTES, length);
+        if (base != 0) {
+            Blocks.setInt(chunk, at + VERSION_HEADER_BYTES + length, base);
+        }
     }
 
     private int newVersionBlock(int size) {
@@ -447,15 +466,12 @@ final class StripeMemory {
     /// Replaces the value of a version that is not published.
     ///
     /// @return false if the new one needs another block
-    boolean setValue(int version, byte[] value, int length) {
-        byte[] chunk = chunk(version);
-        int at = offset(version);
-        int now = sizeClass(VERSION_HEADER_BYTES + Blocks.getInt(chunk, at + LENGTH));
-        if (now >= CLASSES || now != sizeClass(VERSION_HEADER_BYTES + length)) {
+    boolean setValue(int version, int base, byte[] value, int offset, int length) {
+        int now = sizeClass(versionBytes(base(version), valueLength(version)));
+        if (now >= CLASSES || now != sizeClass(versionBytes(base, length))) {
             return false;
         }
-        Blocks.setInt(chunk, at + LENGTH, length);
-        System.arraycopy(value, 0, chunk, at + VERSION_HEADER_BYTES, length);
+        writeValue(chunk(version), offset(version), base, value, offset, length);
         return true;
     }
 
@@ -463,7 +479,7 @@ final class StripeMemory {
     void freeVersion(int version) {
         byte[] chunk = chunk(version);
         int at = offset(version);
-        int sizeClass = sizeClass(VERSION_HEADER_BYTES + Blocks.getInt(chunk, at + LENGTH));
+        int sizeClass = sizeClass(versionBytes(base(version), valueLength(version)));
         if (sizeClass >= CLASSES) {
             freeOwnChunk(version >>> BLOCK_BITS);
             return;
@@ -476,7 +492,9 @@ final class StripeMemory {
     }
 
     private void freeOwnChunk(int index) {
-        bytes -= SlabSize.footprint(lengths[index]);
+        if (arrays[index].length == lengths[index]) { // else it is a part of a slab
+            bytes -= SlabSize.footprint(lengths[index]);
+        }
         arrays[index] = new byte[0];
         if (freeIndexCount == freeIndexes.length) {
             freeIndexes = Arrays.copyOf(freeIndexes, Math.max(8, 2 * freeIndexCount));
@@ -514,7 +532,13 @@ final class StripeMemory {
     }
 
     int valueLength(int version) {
-        return Blocks.getInt(chunk(version), offset(version) + LENGTH);
+        return Blocks.getInt(chunk(version), offset(version) + LENGTH) & ~OVERLAY;
+    }
+
+    /// The version that has the rest of an overlay's row; 0 for any other version.
+    int base(int version) {
+        int length = Blocks.getInt(chunk(version), offset(version) + LENGTH);
+        return length >= 0 ? 0 : Blocks.getInt(chunk(version), valueOffset(version) + (length & ~OVERLAY));
     }
 
     int valueOffset(int version) {

@@ -21,20 +21,24 @@ class RangeDeletionsPropertyTest {
         Random random = new Random(seed);
         long[] timestamps = new long[PLACES];
         int[] times = new int[PLACES];
+        int[] changedAt = new int[PLACES];
         Arrays.fill(timestamps, RowCursor.NO_DELETION);
         RangeDeletions deletions = RangeDeletions.NONE;
-        int width = 1 + random.nextInt(PLACES / 2);
+        int width = 1 + random.nextInt(random.nextBoolean() ? PLACES / 2 : 4);
         for (int i = 0; i < 300; i++) {
             int start = 2 * random.nextInt(PLACES / 2 - 1);
             int end = Math.min(PLACES - 2, start + 2 + 2 * random.nextInt(width));
             long timestamp = random.nextInt(20);
             int time = random.nextInt(2);
             RangeDeletions before = deletions;
-            deletions = deletions.with(key(start), key(end), timestamp, time);
+            deletions = deletions.with(key(start), key(end), timestamp, time, i + 1);
             boolean changed = false;
             for (int place = start; place < end; place++) {
                 boolean isFirst = timestamps[place] == RowCursor.NO_DELETION;
-                changed |= timestamp > timestamps[place] || time > times[place];
+                if (timestamp > timestamps[place] || time > times[place]) {
+                    changed = true;
+                    changedAt[place] = i + 1;
+                }
                 timestamps[place] = Math.max(timestamp, timestamps[place]);
                 times[place] = isFirst ? time : Math.max(time, times[place]);
             }
@@ -42,6 +46,11 @@ class RangeDeletionsPropertyTest {
         }
         checkLookups(deletions, timestamps, times);
         checkWalk(deletions, timestamps);
+        for (int place = 1; place < PLACES; place += 2) {
+            int since = Math.max(0, changedAt[place] - 1);
+            assertThat(deletions.hasChangeAfter(since, key(place), key(place + 1), 0))
+                    .isEqualTo(changedAt[place] > 0);
+        }
     }
 
     private static void checkLookups(RangeDeletions deletions, long[] timestamps, int[] times) {
