@@ -48,6 +48,7 @@ public final class ReadContext implements AutoCloseable {
     private final List<MergeCursor> freeMergeCursors = new ArrayList<>();
     private final MemtableCursor pinning;
     final SSTablePoint point = new SSTablePoint(buffer);
+    final PointReads points = new PointReads(this);
     private final List<MemtableRow> memtableRows = new ArrayList<>();
     private RowCursor[] sources = new RowCursor[8];
     private int[] found = new int[8];

@@ -9,21 +9,24 @@ import io.helenus.engine.storage.lifecycle.ViewPins;
 import io.helenus.engine.storage.manifest.MissingRanges;
 import io.helenus.engine.storage.memtable.Memtable;
 import io.helenus.engine.storage.memtable.MemtableCursor;
-import io.helenus.engine.storage.memtable.MemtablePrefetcher;
-import io.helenus.engine.storage.memtable.MemtableRow;
+import io.helenus.engine.storage.read.FileCursors;
 import io.helenus.engine.storage.read.RowResult;
 import io.helenus.engine.storage.read.RunCursor;
 import io.helenus.engine.storage.read.ScanMemory;
+import io.helenus.engine.storage.read.ShadowedRuns;
 import io.helenus.engine.storage.read.UndroppedCursor;
+import io.helenus.engine.storage.tombstone.PartitionSnapshot;
+import io.helenus.engine.storage.tombstone.TombstoneRules;
+import io.helenus.engine.storage.tombstone.TombstoneSkipCursor;
 import io.helenus.engine.util.Preconditions;
+import io.helenus.engine.util.shortcut.Shortcut;
 import io.helenus.sstable.file.CorruptSSTableException;
 import io.helenus.sstable.file.DeferredValues;
 import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.file.SSTableCursor;
-import io.helenus.sstable.file.SSTablePoint;
-import io.helenus.sstable.file.SSTablePrefetcher;
 import io.helenus.sstable.file.SSTableReader;
 import io.helenus.sstable.model.BlockNotCachedException;
+import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.DroppedCells;
 import io.helenus.sstable.model.MergeCursor;
 import io.helenus.sstable.model.PartitionBatch;
@@ -41,16 +44,14 @@ import org.jspecify.annotations.Nullable;
 /// over parts of one partition all see the partition as the first one did. Obtained from [TableStore#read]; confined to
 /// the thread of its [ReadContext], which pools it.
 public final class ReadView implements AutoCloseable {
-    private static final int[] UNKNOWN = {};
-
     /// Entries that a cursor on an event loop steps over, shadowed ones included.
     private static final int LOOP_STEPS_MAX = 2_048;
 
-    /// The blocks of a smaller table stay in the CPU's caches.
-    private static final int PREFETCHED_FILE_BYTES_MIN = 2 << 20;
-
     /// The cursors of so many SSTables hold megabytes.
     private static final int MANY_SOURCES = 256;
+
+    /// Cursors that are opened one by one are charged in steps.
+    private static final int CHARGED_AHEAD = 64;
 
     private final ReadContext context;
     private final ViewPins pins;
@@ -72,9 +73,12 @@ public final class ReadView implements AutoCloseable {
     // One for each source; every walk uses them again, however many a read makes.
     private final List<MemtableCursor> memtableCursors = new ArrayList<>();
     private final List<MemtableCursor> holders = new ArrayList<>();
-    private final List<SSTableCursor> sstableCursors = new ArrayList<>();
-    private final List<@Nullable TableFile> walked = new ArrayList<>();
-    private int sstablesInWalk;
+    private final FileCursors files;
+    private final ShadowedRuns shadowedRuns;
+    private @Nullable TombstoneSkipCursor withoutPurgeable;
+    private @Nullable TombstoneSkipCursor withGaps;
+    private int chargedCursors;
+    private int looksOfWalk;
     private int looksAtOpen;
     private int mostLooksOfWalk;
     private @Nullable MergeCursor merge;
@@ -90,12 +94,16 @@ public final class ReadView implements AutoCloseable {
         this.context = context;
         this.pins = pins;
         this.slot = slot;
+        files = new FileCursors(new FileAccounting(), context.point);
+        shadowedRuns = new ShadowedRuns(memtableCursors, files);
     }
 
     ReadView open(TableStore of) {
         table = of;
         looksAtOpen = context.looks();
+        looksOfWalk = 0;
         mostLooksOfWalk = 0;
+        chargedCursors = 0;
         projection = null;
         job = null;
         // Ranges become missing before their file leaves, and present after its replacements come.
@@ -178,6 +186,7 @@ public final class ReadView implements AutoCloseable {
             ReadMode mode) {
         View from = view();
         endWalk();
+        mayWait = mode != ReadMode.CACHED;
         requirePresent(start, startOffset, startLength, end, endOffset, endLength);
         byte[] endArray = end == null ? start : end;
         int endBytes = end == null ? -1 : endLength;
@@ -194,6 +203,7 @@ public final class ReadView implements AutoCloseable {
             sources[count++] =
                     memtableCursor(memtableCursors, i)
                             .skippingDeleted(keepsSiblings)
+                            .projecting(projection)
                             .heldBy(holder)
                             .open(
                                     memtable,
@@ -205,78 +215,145 @@ public final class ReadView implements AutoCloseable {
                                     endBytes,
                                     reversed);
         }
+        boolean isMerged = count + from.sstables.length > 1;
+        for (int i = 0; i < count && isMerged; i++) {
+            sources[i] = projected(sources[i]);
+        }
+        context.work().addCursors(count);
+        if (onePartition) {
+            boolean isLazy = mode != ReadMode.SCAN && context.uses(Shortcut.LAZY_CURSORS);
+            files.setSlice(start, startOffset, startLength, endArray, endOffset, endBytes);
+            return merge(
+                    sources,
+                    files.openFirst(from, reversed, mode, isLazy, sources, count),
+                    reversed,
+                    mode);
+        }
         FileRuns runs = from.runs;
         for (int run = 0; run < runs.count(); run++) {
             int first = runs.seek(runs.begin(run), runs.end(run), start, startOffset, startLength);
             int last = runs.seekEnd(first, runs.end(run), endArray, endOffset, endBytes);
-            if (!onePartition && last - first > 1) {
-                sources[count++] =
-                        new RunCursor(context.onRead, nextSSTableCursor(null))
-                                .open(
-                                        runs,
-                                        first,
-                                        last,
-                                        start,
-                                        startOffset,
-                                        startLength,
-                                        end,
-                                        endOffset,
-                                        endLength,
-                                        reversed,
-                                        mode);
-                continue;
-            }
-            for (int i = first; i < last; i++) {
-                TableFile sstable = runs.file(i);
-                if (onePartition
-                        && !sstable.mayHoldPositions(
-                                start, startOffset, startLength, endArray, endOffset, endBytes)) {
-                    continue;
-                }
-                SSTableCursor cursor =
-                        nextSSTableCursor(sstable)
-                                .open(
-                                        sstable.reader(),
-                                        start,
-                                        startOffset,
-                                        startLength,
-                                        end,
-                                        endOffset,
-                                        endLength,
-                                        reversed,
-                                        mode);
-                if (!onePartition
-                        || cursor.defer(context.point)
-                        || mayHoldPartition(sstable, start, startOffset, mode)) {
-                    sources[count++] = cursor;
-                }
+            if (last - first > 1) {
+                RunCursor cursor = new RunCursor(context.onRead, files.add(null));
+                cursor.open(
+                        runs,
+                        first,
+                        last,
+                        start,
+                        startOffset,
+                        startLength,
+                        end,
+                        endOffset,
+                        endLength,
+                        reversed,
+                        mode);
+                sources[count++] = projected(cursor);
+            } else if (last > first) {
+                SSTableReader reader = runs.file(first).reader();
+                SSTableCursor cursor = files.add(runs.file(first));
+                cursor.open(
+                        reader,
+                        start,
+                        startOffset,
+                        startLength,
+                        end,
+                        endOffset,
+                        endLength,
+                        reversed,
+                        mode);
+                sources[count++] = projected(cursor);
             }
         }
+        context.work().addCursors(files.count());
         return merge(sources, count, reversed, mode);
+    }
+
+    private RowCursor projected(RowCursor source) {
+        return projection == null ? source : projection.omitValues(source);
     }
 
     private RowCursor merge(RowCursor[] sources, int count, boolean reversed, ReadMode mode) {
         if (mode == ReadMode.SCAN) {
             readAhead();
         }
-        if (projection != null && count > 1) {
-            for (int i = 0; i < count; i++) {
-                sources[i] = projection.omitValues(sources[i]);
-            }
-        }
         MergeCursor walk = merge == null ? context.takeMergeCursor() : merge;
         merge = walk;
-        mayWait = mode != ReadMode.CACHED;
-        deferred.shareAmong(count);
-        if (count >= MANY_SOURCES) {
-            reservation().coverCursors(ScanMemory.heldBytes(view().sstables, count));
-        }
-        context.work().addCursors(count);
+        chargeCursors(count);
         walk.onLargeEntry(onLargeRow);
-        walk.open(sources, count, reversed);
+        walk.open(sources, count, reversed).include(files);
+        // Repair compares the deletion times that a seek may miss.
+        if (job == null && context.uses(Shortcut.SKIP_SHADOWED)) {
+            walk.seekPastShadowed(shadowedRuns);
+        }
         RowCursor limited = mode == ReadMode.CACHED ? walk.limitSteps(LOOP_STEPS_MAX) : walk;
         DroppedCells dropped = hidden;
         return dropped == null ? limited : undropped().open(limited, dropped);
+    }
+
+    private void chargeCursors(int count) {
+        deferred.shareAmong(count);
+        if (count >= MANY_SOURCES && count > chargedCursors) {
+            chargedCursors = files.isEmpty() ? count : count + CHARGED_AHEAD;
+            reservation().coverCursors(ScanMemory.heldBytes(view().sstables, chargedCursors));
+        }
+    }
+
+    /// Omits the long runs of dead rows from the last [#cursor], if that is over a slice of one partition's rows; see
+    /// [io.helenus.engine.storage.tombstone].
+    ///
+    /// @param gapDigests gets the digests of the tombstones that the rules compare
+    /// @param pause called now and then while a long run is decoded, but not on an event loop; may block or throw
+    public RowCursor skipTombstones(
+            RowCursor cursor,
+            TombstoneRules rules,
+            @Nullable ByteWriter gapDigests,
+            Runnable pause) {
+        if (!files.isOverSeveralRows()
+                || keepsSiblings
+                || !context.uses(Shortcut.SKIP_TOMBSTONES)) {
+            return cursor;
+        }
+        if (withoutPurgeable == null || withGaps == null) {
+            withoutPurgeable = new TombstoneSkipCursor(this::snapshot);
+            withGaps = new TombstoneSkipCursor(this::snapshot);
+        }
+        Runnable onLongRun = mayWait ? pause : () -> {};
+        RowCursor rest = withoutPurgeable.open(cursor, files.isReversed(), rules, null, onLongRun);
+        return gapDigests == null
+                ? rest
+                : withGaps.open(rest, files.isReversed(), rules, gapDigests, onLongRun);
+    }
+
+    private PartitionSnapshot snapshot() {
+        View from = view();
+        return new PartitionSnapshot(
+                table().engine().deadSpans,
+                from.lineage,
+                from.memtables,
+                from.activeNumber,
+                holders,
+                files.sliceStart(),
+                files.sliceEnd());
+    }
+
+    private final class FileAccounting implements FileCursors.Owner {
+        @Override
+        public SSTableCursor newCursor() {
+            return context.takeSSTableCursor().deferValues(deferred);
+        }
+
+        @Override
+        public RowCursor opened(SSTableCursor cursor) {
+            context.work().addCursors(1);
+            chargeCursors(memtableCursors.size() + files.count());
+            return projected(cursor);
+        }
+
+        @Override
+        public void onRead(TableFile sstable) {
+            context.noteLook(sstable);
+            looksOfWalk++;
+        }
     }
 
     private void requirePresent(
@@ -313,10 +390,11 @@ public final class ReadView implements AutoCloseable {
         if (last != null) {
             last.close();
         }
-        for (int i = 0; i < sstablesInWalk; i++) {
-            sstableCursors.get(i).close(); // those, too, that the merge did not get
+        for (int i = 0; i < memtableCursors.size(); i++) {
+            memtableCursors.get(i).close(); // the merge forgets a source that it replaces
         }
-        sstablesInWalk = 0;
+        files.close();
+        looksOfWalk = 0;
         giveBackScanMemory();
     }
 
@@ -328,15 +406,8 @@ public final class ReadView implements AutoCloseable {
 
     /// Into how many files a walk has to look turns out on its way.
     private void noteLooks() {
-        int before = context.looks();
-        for (int i = 0; i < walked.size(); i++) {
-            TableFile sstable = walked.get(i);
-            if (sstable != null && sstableCursors.get(i).hasLooked()) {
-                context.noteLook(sstable);
-            }
-        }
-        walked.clear();
-        mostLooksOfWalk = Math.max(mostLooksOfWalk, context.looks() - before);
+        files.reportReads();
+        mostLooksOfWalk = Math.max(mostLooksOfWalk, looksOfWalk);
     }
 
     private void giveBackScanMemory() {
@@ -348,10 +419,10 @@ public final class ReadView implements AutoCloseable {
 
     /// Gives the walk's files what there is to read ahead.
     private void readAhead() {
-        int readAhead = context.scanMemory.take(sstablesInWalk);
-        scanBytes = ScanMemory.bytes(sstablesInWalk, readAhead);
-        for (int i = 0; i < sstablesInWalk; i++) {
-            SSTableCursor _ = sstableCursors.get(i).readAhead(readAhead);
+        int readAhead = context.scanMemory.take(files.count());
+        scanBytes = ScanMemory.bytes(files.count(), readAhead);
+        for (int i = 0; i < files.count(); i++) {
+            SSTableCursor _ = files.taken().get(i).readAhead(readAhead);
         }
     }
 
@@ -360,15 +431,6 @@ public final class ReadView implements AutoCloseable {
             cursors.add(context.takeMemtableCursor());
         }
         return cursors.get(memtable);
-    }
-
-    /// @param sstable that it is for; null if it says itself what it looks into
-    private SSTableCursor nextSSTableCursor(@Nullable TableFile sstable) {
-        walked.add(sstable);
-        if (sstablesInWalk == sstableCursors.size()) {
-            sstableCursors.add(context.takeSSTableCursor().deferValues(deferred));
-        }
-        return sstableCursors.get(sstablesInWalk++);
     }
 
     private static boolean isOnePartition(
@@ -385,16 +447,6 @@ public final class ReadView implements AutoCloseable {
         return startLength >= prefix
                 && endLength >= prefix
                 && RowKeys.startsWith(end, endOffset, endLength, start, startOffset, prefix);
-    }
-
-    private boolean mayHoldPartition(TableFile sstable, byte[] key, int offset, ReadMode mode) {
-        ReadMode filterMode = mode == ReadMode.SCAN ? ReadMode.FILL : mode;
-        try {
-            return context.point.mayContainPartition(sstable.reader(), key, offset, filterMode);
-        } catch (CorruptSSTableException e) {
-            sstable.noteDamage(e);
-            throw e;
-        }
     }
 
     /// Pins a partition as a cursor does, unless it is pinned. Within one [#view], each write to it raises the result.
@@ -435,41 +487,7 @@ public final class ReadView implements AutoCloseable {
             long token = RowKeys.token(key, offset);
             missing.requirePresent(token, token);
         }
-        out.clear();
-        context.work().addCursors(from.memtables.length);
-        for (int i = 0; i < from.memtables.length; i++) {
-            Memtable memtable = from.memtables[i].memtable();
-            MemtableRow found = context.memtableRow(i); // the result refers to it
-            memtable.readRow(key, offset, length, found, context.pinning());
-            if (found.isFound()) {
-                context.work().addEntries(1);
-                out.add(found.valueArray(), 0, found.valueLength());
-            }
-            out.addDeletion(found.deletionTimestamp(), found.deletionTime());
-        }
-        int[] columns = wanted == null ? UNKNOWN : wanted;
-        // Those with the newest data first: what settles it for one file does so for the rest.
-        if (from.runs.areSingle()) {
-            for (TableFile sstable : from.sstables) {
-                if (out.isSettled(sstable.file().maxTimestamp(), columns)) {
-                    break;
-                }
-                if (sstable.spans(key, offset, length)) {
-                    readRow(sstable, key, offset, length, mode, out);
-                }
-            }
-        } else {
-            int[] found = context.found(from.runs.count());
-            int count = from.runs.spanning(key, offset, length, found);
-            for (int i = 0; i < count; i++) {
-                TableFile sstable = from.sstables[found[i]];
-                if (out.isSettled(sstable.file().maxTimestamp(), columns)) {
-                    break;
-                }
-                readRow(sstable, key, offset, length, mode, out);
-            }
-        }
-        out.applyDeletion();
+        context.points.read(from, key, offset, length, wanted, mode, out);
         DroppedCells dropped = hidden;
         if (dropped != null) {
             undropped().trim(out, dropped, key, offset, length);
@@ -477,76 +495,12 @@ public final class ReadView implements AutoCloseable {
         return out.isFound();
     }
 
-    private void readRow(
-            TableFile sstable, byte[] key, int offset, int length, ReadMode mode, RowResult out) {
-        if (!sstable.mayHoldPositions(key, offset, length, key, 0, -1)) {
-            return;
-        }
-        SSTablePoint point = context.point;
-        context.work().addCursors(1);
-        try {
-            if (point.seekExact(sstable.reader(), key, offset, length, mode)) {
-                context.work().addEntries(1);
-                if (point.isTransient()) {
-                    out.addCopy(point.valueArray(), point.valueOffset(), point.valueLength());
-                } else {
-                    out.add(point.valueArray(), point.valueOffset(), point.valueLength());
-                }
-            }
-        } catch (CorruptSSTableException e) {
-            sstable.noteDamage(e);
-            throw e;
-        }
-        if (point.hasLooked()) {
-            context.noteLook(sstable);
-        }
-        out.addDeletion(point.deletionTimestamp(), point.deletionTime());
-    }
-
     /// Loads what [#readRow] needs of the memtables for these partitions into the CPU's caches, and adds those that no
     /// memtable has to [ReadContext#filePrefetcher].
     ///
     /// @return whether the table is large enough for that
     public boolean prefetch(PartitionBatch batch) {
-        View from = view();
-        boolean isWorthwhile = false;
-        int inMemtables = 0;
-        for (int i = 0; i < from.memtables.length; i++) {
-            Memtable memtable = from.memtables[i].memtable();
-            if (MemtablePrefetcher.isWorthwhile(memtable, batch)) {
-                inMemtables |= context.memtablePrefetcher().prefetch(memtable, batch);
-                isWorthwhile = true;
-            }
-        }
-        if (!hasManySmallPartitions(from)) {
-            return isWorthwhile;
-        }
-        SSTablePrefetcher files = context.filePrefetcher();
-        int[] found = context.found(from.runs.count());
-        for (int i = 0; i < batch.count(); i++) {
-            if ((inMemtables & 1 << i) == 0) {
-                files.addPartition(batch.array(), batch.offset(i), batch.length(i));
-                int count =
-                        from.runs.spanning(batch.array(), batch.offset(i), batch.length(i), found);
-                for (int j = 0; j < count && from.sstables[found[j]].isOpen(); j++) {
-                    files.addFile(from.sstables[found[j]].reader());
-                }
-            }
-        }
-        return true;
-    }
-
-    /// The prefetcher finds the beginning of a partition, which helps little in a wide one. The oldest file, usually the
-    /// largest, represents the table.
-    private static boolean hasManySmallPartitions(View from) {
-        TableFile oldest =
-                from.sstables.length == 0 ? null : from.sstables[from.sstables.length - 1];
-        if (oldest == null || !oldest.isOpen()) {
-            return false;
-        }
-        SSTableReader reader = oldest.reader();
-        return reader.fileBytes() >= PREFETCHED_FILE_BYTES_MIN
-                && reader.metadata().partitions() >= reader.metadata().blocks();
+        return context.points.prefetch(view(), batch);
     }
 
     /// The SSTables in it, those with the newest data first.
@@ -575,10 +529,10 @@ public final class ReadView implements AutoCloseable {
         noteLooks();
         context.point.clear();
         giveBackScanMemory();
-        sstablesInWalk = 0;
+        files.close();
         MergeCursor last = merge;
         merge = null;
-        context.giveBack(this, memtableCursors, holders, sstableCursors, last);
+        context.giveBack(this, memtableCursors, holders, files.taken(), last);
         pins.unpin(slot);
         deferred.clear();
         if (reservation != null) {

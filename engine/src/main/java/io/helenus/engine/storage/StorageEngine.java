@@ -22,6 +22,7 @@ import io.helenus.engine.storage.memtable.MemtableMemory;
 import io.helenus.engine.storage.memtable.MemtableReaders;
 import io.helenus.engine.storage.mutation.WriteCallback;
 import io.helenus.engine.storage.read.ScanMemory;
+import io.helenus.engine.storage.tombstone.SpanCache;
 import io.helenus.engine.storage.write.ArrivalMarks;
 import io.helenus.engine.storage.write.LogOrigin;
 import io.helenus.engine.storage.write.WriteRefusals;
@@ -66,6 +67,7 @@ public final class StorageEngine implements AutoCloseable {
     private final StorageOptions options;
     private final StorageEnvironment environment;
     private final ScanMemory scanMemory;
+    final SpanCache deadSpans;
     private final JobAttempts attempts;
     private final BlockMemory blockMemory;
     private final MemtableMemory memory;
@@ -97,6 +99,7 @@ public final class StorageEngine implements AutoCloseable {
             StorageOptions options, StorageEnvironment environment, BlockCache blockCache) {
         this.options = options;
         scanMemory = new ScanMemory(options.scanBytesMax());
+        deadSpans = new SpanCache(options.heapBytes());
         attempts =
                 new JobAttempts(
                         environment.files(),

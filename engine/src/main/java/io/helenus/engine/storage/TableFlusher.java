@@ -69,6 +69,13 @@ public final class TableFlusher {
             }
         }
 
+        void swap(
+                List<CountedMemtable> goneMemtables,
+                Collection<SSTable> gone,
+                List<SSTable> added) {
+            tracker.swap(goneMemtables, gone, added);
+        }
+
         /// Exchanges memtables and files for what was written.
         ///
         /// @return false if the table is closed: then the log has to keep what it has of it
@@ -90,7 +97,7 @@ public final class TableFlusher {
                     tracker.manifest().rewriteWith(edit);
                 }
                 gone.forEach(SSTable::remove);
-                tracker.swap(goneMemtables, gone, fresh);
+                swap(goneMemtables, gone, fresh);
                 written = List.of(); // the View's now
                 tracker.replayable().release(tracker.manifest().replayPosition());
             }
@@ -340,6 +347,14 @@ public final class TableFlusher {
         }
 
         @Override
+        void swap(
+                List<CountedMemtable> goneMemtables,
+                Collection<SSTable> gone,
+                List<SSTable> added) {
+            tracker.swapFlushed(memtable, added);
+        }
+
+        @Override
         boolean run() throws IOException {
             if (!tracker.view().holds(memtable)) {
                 giveUpWritten();
@@ -354,7 +369,7 @@ public final class TableFlusher {
                     tracker.setReplayPosition(position);
                 }
                 // Else all that the log has of this table is in files, so no edit has to say so.
-                tracker.swap(flushed, List.of(), List.of());
+                swap(flushed, List.of(), List.of());
             } else {
                 ManifestEdit edit = new ManifestEdit().replayPosition(position);
                 published = publish(flushed, List.of(), edit);

@@ -468,6 +468,17 @@ public final class TableStore extends TableStoreCompatibility {
     /// @throws IllegalStateException if one of `gone` is no longer there, because of a truncation; the
     ///     added files are then given up
     public void replace(Collection<SSTable> gone, Collection<SSTable> added) throws IOException {
+        replace(gone, added, false);
+    }
+
+    /// As [#replace], for files that have been merged from those of the table.
+    public void replaceCompacted(Collection<SSTable> gone, Collection<SSTable> added)
+            throws IOException {
+        replace(gone, added, gone.stream().noneMatch(SSTable::isDamaged));
+    }
+
+    private void replace(Collection<SSTable> gone, Collection<SSTable> added, boolean keepsRows)
+            throws IOException {
         synchronized (tracker.fileLock()) {
             if (!tracker.holds(gone)) {
                 giveUp(added);
@@ -480,7 +491,7 @@ public final class TableStore extends TableStoreCompatibility {
             if (gone.isEmpty() && !added.isEmpty()) {
                 engine.unloggedChanges().importing(this, added);
             }
-            tracker.replace(gone, added);
+            tracker.replace(gone, added, keepsRows);
         }
         if (gone.isEmpty()) {
             added.forEach(copies::backUp); // they came from elsewhere

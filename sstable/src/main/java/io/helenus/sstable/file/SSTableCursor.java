@@ -39,13 +39,7 @@ public final class SSTableCursor extends AbstractCursor {
     /// The next step is a search, from the near end of the range.
     private boolean mustSeek;
 
-    /// See [#defer]: the next step stops at the threshold.
-    private boolean atThreshold;
-
-    private @Nullable SSTablePoint filter;
     private boolean looked;
-
-    private final ByteWriter threshold = new ByteWriter();
 
     /// Leading bytes that the last key compared with the end has in common with it.
     private int endShared;
@@ -115,8 +109,6 @@ public final class SSTableCursor extends AbstractCursor {
             this.end.writeBytes(end, endOffset, endLength);
         }
         mustSeek = true;
-        atThreshold = false;
-        filter = null;
         looked = false;
         kind = Kind.END;
         noDeletion();
@@ -132,51 +124,9 @@ public final class SSTableCursor extends AbstractCursor {
         return RowKeys.compare(last, 0, last.length, key, offset, length) < 0;
     }
 
-    /// After opening over a part of one partition: if the file says that it has nothing of any partition
-    /// near the beginning of the range, has the first step touch no block, but stop at an empty boundary
-    /// (no deletion before, none after) that everything in the file comes after. A merge that ends before
-    /// that never looks into the file.
-    ///
-    /// @param filter asked before a block is read whether the file has the partition at all
-    /// @return whether it is so
-    public boolean defer(SSTablePoint filter) {
-        byte[] extreme = openReader().metadata().extremePosition(reverse);
-        ByteWriter near = reverse ? end : start;
-        int prefix = RowKeys.partitionLength(near.array(), 0);
-        if (start.length() == prefix || start.array()[prefix] <= RowKeys.POSITION_STATIC) {
-            return false; // the file's bounds leave static content out
-        }
-        // A part of a position is none, and nor is one with a byte more: no item has this key.
-        threshold.clear().writeBytes(near.array(), 0, prefix);
-        threshold.writeBytes(
-                extreme, 0, reverse ? extreme.length : Math.max(0, extreme.length - 1));
-        if (reverse) {
-            threshold.writeByte(0);
-        }
-        int order = compare(threshold, near.array(), 0, near.length());
-        atThreshold = reverse ? order < 0 : order > 0;
-        this.filter = atThreshold ? filter : null;
-        return atThreshold;
-    }
-
-    private boolean isAdmitted() {
-        SSTablePoint asked = filter;
-        filter = null;
-        return asked == null
-                || asked.mayContainPartition(
-                        openReader(),
-                        start.array(),
-                        0,
-                        mode == ReadMode.SCAN ? ReadMode.FILL : mode);
-    }
-
-    private Kind stopAtThreshold() {
-        atThreshold = false;
-        data.keyArray = threshold.array();
-        data.keyOffset = 0;
-        data.keyLength = threshold.length();
-        kind = Kind.BOUNDARY;
-        return kind;
+    /// Of the open file.
+    public SSTableMetadata metadata() {
+        return openReader().metadata();
     }
 
     /// Goes before the first item of the file, or in reverse after its last.
@@ -215,14 +165,7 @@ public final class SSTableCursor extends AbstractCursor {
     @Override
     public Kind next() {
         if (mustSeek) {
-            if (atThreshold) {
-                return stopAtThreshold();
-            }
             mustSeek = false;
-            if (!isAdmitted()) {
-                noDeletion();
-                return end();
-            }
             return reverse ? seekReverse() : seekForward();
         }
         if (kind == Kind.END) {
@@ -569,8 +512,6 @@ public final class SSTableCursor extends AbstractCursor {
         }
         reader = null;
         mustSeek = false;
-        atThreshold = false;
-        filter = null;
         kind = Kind.END;
         noDeletion();
         root.view.clear();

@@ -220,6 +220,7 @@ public final class SSTableMetadata {
         int toLength = single ? fromLength : endLength - prefix;
         byte[] toArray = single ? start : end;
         if ((fromLength == 0 || start[from] <= RowKeys.POSITION_STATIC)
+                && staticRows() + columnDeletions() + elements() > 0
                 && toLength > 0
                 && (single || toArray[to] > RowKeys.POSITION_STATIC)) {
             return true; // static content is not in the bounds
@@ -229,11 +230,6 @@ public final class SSTableMetadata {
         }
         int order = RowKeys.compare(toArray, to, toLength, minPosition, 0, minPosition.length);
         return single ? order >= 0 : order > 0;
-    }
-
-    /// The bytes of [#minPosition], or of [#maxPosition], not to be changed.
-    byte[] extremePosition(boolean greatest) {
-        return greatest ? maxPosition : minPosition;
     }
 
     /// Whether a partition may be in the file, going by first and last key.

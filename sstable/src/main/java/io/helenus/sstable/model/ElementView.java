@@ -79,6 +79,15 @@ public final class ElementView {
         return cell;
     }
 
+    /// The bytes of a cursor's current key without an element's suffix.
+    public static int rowKeyLength(RowCursor item) {
+        return switch (item.kind()) {
+            case ELEMENT, COLUMN_DELETION ->
+                    item.keyLength() - suffixLength(item.valueArray(), item.valueOffset());
+            case ROW, BOUNDARY, END -> item.keyLength();
+        };
+    }
+
     /// The bytes of an entry's key after its row's position, given the entry's value; 0 for a row.
     public static int suffixLength(byte[] value, int offset) {
         return value[offset] < 0 ? (int) Cells.varint(value, offset + 1) : 0;

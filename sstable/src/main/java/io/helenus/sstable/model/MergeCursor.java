@@ -1,5 +1,6 @@
 package io.helenus.sstable.model;
 
+import java.util.Arrays;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -11,6 +12,31 @@ import org.jspecify.annotations.Nullable;
 /// each, and none once the others are exhausted. [#open] resets the cursor for reuse, and nothing is allocated once the
 /// buffers have grown. Owns its sources and closes them. Not thread-safe.
 public final class MergeCursor extends AbstractCursor {
+    /// Sources that are opened when the merge reaches their first key.
+    public interface LazySources {
+        boolean isEmpty();
+
+        /// Opens a source that may have an item at or before a key, in the direction of travel. It may reuse a cursor of the
+        /// merge that has ended outside a deletion. The caller of the merge closes the cursors.
+        ///
+        /// @param key null for any key
+        /// @return null if there is none
+        @Nullable RowCursor openNext(byte @Nullable [] key, int offset, int length);
+
+        /// Applies [RowCursor#skipTo] to the sources that have not been opened.
+        void skipTo(byte[] key, int offset, int length);
+    }
+
+    /// Knows the sources well enough to tell how far a deletion shadows all of them.
+    public interface ShadowedRunFinder {
+        /// @param merge at an item that it omits
+        /// @param timestamp of the deletion
+        /// @param scopeBytes the prefix of the item's key outside which the deletion does not apply
+        /// @return a key to skip to, or null
+        @Nullable ByteWriter findEnd(
+                RowCursor merge, boolean reversed, long timestamp, int scopeBytes);
+    }
+
     /// A source and its current item.
     private static final class Source extends CursorItem {
         @Nullable RowCursor cursor;
@@ -40,6 +66,12 @@ public final class MergeCursor extends AbstractCursor {
     private static final int LARGE_BYTES = 128 << 10;
 
     private static final int SHIFTED_SINGLY_MAX = 16;
+
+    /// A seek costs about as much as so many steps.
+    private static final int SHADOWED_BEFORE_SEEK = 6;
+
+    private @Nullable LazySources unopened;
+    private @Nullable ShadowedRunFinder shadowedRuns;
 
     private Source[] sources = {};
     private int sourceCount;
@@ -85,12 +117,7 @@ public final class MergeCursor extends AbstractCursor {
     /// Takes over `count` sources, which have not been stepped yet.
     public MergeCursor open(RowCursor[] from, int count, boolean reversed) {
         if (sources.length < count) {
-            sources = new Source[count];
-            for (int i = 0; i < count; i++) {
-                sources[i] = new Source();
-            }
-            queue = new Source[count];
-            covered = new Source[count];
+            grow(count);
         }
         for (int i = 0; i < count; i++) {
             sources[i].cursor = from[i];
@@ -109,8 +136,31 @@ public final class MergeCursor extends AbstractCursor {
         rowDeletedTo = NO_DELETION;
         columnDeletedTo = NO_DELETION;
         stepsMax = Long.MAX_VALUE;
+        unopened = null;
+        shadowedRuns = null;
         spelling.reset();
         return this;
+    }
+
+    private void grow(int count) {
+        int known = sources.length;
+        sources = Arrays.copyOf(sources, count);
+        for (int i = known; i < count; i++) {
+            sources[i] = new Source();
+        }
+        queue = Arrays.copyOf(queue, count);
+        covered = Arrays.copyOf(covered, count);
+    }
+
+    /// Adds sources. Call it between [#open] and the first step.
+    public void include(LazySources more) {
+        unopened = more.isEmpty() ? null : more;
+    }
+
+    /// Lets this walk seek past shadowed entries. It then also passes older range deletions, so their deletion times may
+    /// be missing from the one that it reports.
+    public void seekPastShadowed(ShadowedRunFinder finder) {
+        shadowedRuns = finder;
     }
 
     /// @param listener gets the size of a large entry before that is assembled from several sources; may block or throw
@@ -147,12 +197,16 @@ public final class MergeCursor extends AbstractCursor {
     @Override
     public boolean nextWithin(int items) {
         int left = items;
+        long seekAt = SHADOWED_BEFORE_SEEK;
         while (advance()) {
             if (emit()) {
                 return true;
             }
             if (--left <= 0) {
                 return false;
+            }
+            if (items - left == seekAt) {
+                seekAt += seekPastShadowed() ? SHADOWED_BEFORE_SEEK : seekAt;
             }
         }
         kind = Kind.END;
@@ -161,11 +215,70 @@ public final class MergeCursor extends AbstractCursor {
         return true;
     }
 
+    /// Call it after an item has been omitted.
+    ///
+    /// @return whether the sources have moved
+    private boolean seekPastShadowed() {
+        ShadowedRunFinder finder = shadowedRuns;
+        long timestamp = Math.max(afterTimestamp, deletionOfRowAndColumn());
+        if (finder == null || timestamp == NO_DELETION) {
+            return false;
+        }
+        int scopeBytes = RowKeys.partitionLength(current.keyArray, current.keyOffset);
+        if (timestamp > afterTimestamp) {
+            boolean isOfRow = timestamp == rowDeletedTo && isUnder(deletedRow);
+            scopeBytes = isOfRow ? deletedRow.length() : deletedColumn.length();
+        }
+        ByteWriter end = finder.findEnd(this, reversed, timestamp, scopeBytes);
+        if (end != null) {
+            seek(end.array(), 0, end.length());
+        }
+        return end != null;
+    }
+
+    /// Opens the sources that may have an item before the first of the queue.
+    private void openReached(LazySources more) {
+        while (!more.isEmpty()) {
+            Source first = head == sourceCount ? null : queue[head];
+            RowCursor cursor =
+                    first == null
+                            ? more.openNext(null, 0, 0)
+                            : more.openNext(first.keyArray, first.keyOffset, first.keyLength);
+            if (cursor == null) {
+                return;
+            }
+            Source source = spareSource();
+            source.cursor = cursor;
+            queue[--head] = source;
+            stepFirst(1);
+        }
+        unopened = null;
+    }
+
+    /// An unused source, with a free place for it before the queue.
+    private Source spareSource() {
+        for (int i = sourceCount - 1; head > 0 && i >= 0; i--) {
+            if (sources[i].kind == Kind.END && !sources[i].isCovered) {
+                return sources[i];
+            }
+        }
+        if (sourceCount == sources.length) {
+            grow(2 * sourceCount + 1);
+        }
+        System.arraycopy(queue, head, queue, head + 1, sourceCount - head);
+        head++;
+        sources[sourceCount].isCovered = false;
+        return sources[sourceCount++];
+    }
+
     /// Moves the sources on whose item was the last, and finds those that have the next.
     ///
     /// @return false at the end
     private boolean advance() {
-        if (emittedCount != 1) {
+        if (unopened != null) {
+            stepFirst(started ? emittedCount : sourceCount);
+            openReached(unopened);
+        } else if (emittedCount != 1) {
             stepFirst(started ? emittedCount : sourceCount);
         } else if (stepLeader()) {
             return true;
@@ -508,6 +621,13 @@ public final class MergeCursor extends AbstractCursor {
         if (!reversed) {
             spelling.reset();
         }
+        seek(key, offset, length);
+    }
+
+    private void seek(byte[] key, int offset, int length) {
+        if (unopened != null) {
+            unopened.skipTo(key, offset, length);
+        }
         int count = started ? emittedCount : sourceCount;
         while (head + count < sourceCount && precedes(queue[head + count], key, offset, length)) {
             count++;
@@ -585,6 +705,7 @@ public final class MergeCursor extends AbstractCursor {
             reconciler = new RowReconciler();
             row = new RowView();
         }
+        unopened = null;
         coveredCount = 0;
         sourceCount = 0;
         head = 0;

@@ -5,6 +5,8 @@
 /// Used by the SSTable file, by memtables, compaction, streaming and the read path, on whichever
 /// thread runs them. Nothing here does I/O, and nothing is shared between threads.
 ///
+/// `MergeCursor` is one job: ordering its sources and applying their deletions share the state that each step updates.
+///
 /// # Row key
 ///
 /// | part          | bytes | meaning                                                             |

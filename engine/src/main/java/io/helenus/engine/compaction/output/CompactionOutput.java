@@ -212,7 +212,7 @@ public final class CompactionOutput implements AutoCloseable {
             added.addAll(output.finished);
             output.finished.clear(); // the table deletes them if it does not take them
         }
-        outputs.getFirst().table.replace(gone, added);
+        outputs.getFirst().table.replaceCompacted(gone, added);
     }
 
     public long bytesWritten() {

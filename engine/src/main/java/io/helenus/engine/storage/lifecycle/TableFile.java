@@ -6,6 +6,7 @@ import io.helenus.engine.storage.index.format.VectorIndex;
 import io.helenus.engine.storage.manifest.Component;
 import io.helenus.engine.storage.manifest.ManifestFile;
 import io.helenus.sstable.file.SSTableReader;
+import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowKeys;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -24,6 +25,8 @@ public abstract class TableFile {
     private final @Nullable SSTableReader reader;
     private final @Nullable RuntimeException damage;
     private final long writtenAtMillis;
+    private final byte[] minPosition;
+    private final byte[] maxPosition;
     private final LongAdder reads = new LongAdder();
     private final AtomicInteger views = new AtomicInteger();
     private volatile ManifestFile file;
@@ -50,6 +53,8 @@ public abstract class TableFile {
         this.reader = reader;
         this.damage = damage;
         this.writtenAtMillis = writtenAtMillis;
+        minPosition = reader == null ? new byte[0] : reader.metadata().minPosition();
+        maxPosition = reader == null ? new byte[] {(byte) 0xff} : reader.metadata().maxPosition();
         path = tracker.directory().resolve(file.fileName());
     }
 
@@ -175,6 +180,19 @@ public abstract class TableFile {
                 || open.metadata()
                         .mayHoldPositions(
                                 start, startOffset, startLength, end, endOffset, endLength);
+    }
+
+    /// The least position in any of its partitions or, in reverse, the greatest; static rows do not count. Must not be modified.
+    public byte[] firstPosition(boolean reversed) {
+        return reversed ? maxPosition : minPosition;
+    }
+
+    /// Whether its key range overlaps `[start, end)`.
+    public boolean overlaps(ByteWriter start, ByteWriter end) {
+        byte[] first = file.firstKey();
+        byte[] last = file.lastKey();
+        return RowKeys.compare(first, 0, first.length, end) < 0
+                && RowKeys.compare(last, 0, last.length, start) >= 0;
     }
 
     public boolean spans(byte[] key, int offset, int length) {

@@ -5,6 +5,7 @@ import io.helenus.engine.storage.manifest.Manifest;
 import io.helenus.engine.storage.manifest.ManifestEdit;
 import io.helenus.engine.storage.manifest.ManifestFile;
 import io.helenus.engine.storage.memtable.CountedMemtable;
+import io.helenus.engine.storage.tombstone.SpanLineage;
 import io.helenus.engine.storage.write.ReplayableWrites;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -61,7 +62,7 @@ public final class Tracker {
         this.directory = directory;
         this.manifest = manifest;
         this.listener = listener;
-        view = View.of(List.of(first), List.of());
+        view = View.of(first, new SpanLineage(String.valueOf(directory.getFileName()).hashCode()));
     }
 
     public StorageResources resources() {
@@ -167,8 +168,37 @@ public final class Tracker {
             Collection<CountedMemtable> goneMemtables,
             Collection<? extends TableFile> gone,
             Collection<? extends TableFile> added) {
+        swap(goneMemtables, gone, added, false);
+    }
+
+    /// As [#swap], for a memtable at rest and the files that have its content.
+    public void swapFlushed(CountedMemtable flushed, Collection<? extends TableFile> added) {
+        View before = view;
+        int oldest = before.memtables.length - 1;
+        boolean isInOrder = flushed.equals(before.memtables[oldest]) && flushed.tryRetain();
+        if (isInOrder) {
+            try {
+                before.lineage.beforeFlush(flushed.memtable(), before.activeNumber - oldest);
+            } finally {
+                flushed.release();
+            }
+        }
+        swap(List.of(flushed), List.of(), added, isInOrder);
+    }
+
+    /// @param keepsRows see [#replace]
+    private void swap(
+            Collection<CountedMemtable> goneMemtables,
+            Collection<? extends TableFile> gone,
+            Collection<? extends TableFile> added,
+            boolean keepsRows) {
         synchronized (viewLock) {
-            setView(view.without(goneMemtables, gone, added));
+            setView(
+                    view.without(
+                            goneMemtables,
+                            gone,
+                            added,
+                            keepsRows ? view.lineage : view.lineage.restarted()));
         }
     }
 
@@ -209,7 +239,12 @@ public final class Tracker {
     }
 
     /// Exchanges files for others in the manifest and the View. Under the file lock.
-    public void replace(Collection<? extends TableFile> gone, Collection<? extends TableFile> added)
+    ///
+    /// @param keepsRows whether every row that is dead stays dead, as in a compaction
+    public void replace(
+            Collection<? extends TableFile> gone,
+            Collection<? extends TableFile> added,
+            boolean keepsRows)
             throws IOException {
         ManifestEdit edit = new ManifestEdit();
         gone.forEach(sstable -> edit.remove(sstable.generation()));
@@ -229,7 +264,7 @@ public final class Tracker {
         doubtful.forEach(this::delete);
         doubtful.clear();
         gone.forEach(TableFile::remove);
-        swap(List.of(), gone, added);
+        swap(List.of(), gone, added, keepsRows);
     }
 
     /// Changes a file's entry in the manifest, and deletes the components that it no longer has.
@@ -287,7 +322,7 @@ public final class Tracker {
         closed = true;
         empty.memtable().group().retire(empty.memtable()::free);
         synchronized (viewLock) {
-            setView(View.of(List.of(empty), List.of()));
+            setView(View.of(empty, view.lineage.restarted()));
         }
         manifest.close();
     }

@@ -2,6 +2,7 @@ package io.helenus.engine.storage.lifecycle;
 
 import io.helenus.engine.storage.memtable.CountedMemtable;
 import io.helenus.engine.storage.memtable.Memtable;
+import io.helenus.engine.storage.tombstone.SpanLineage;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -9,6 +10,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /// The memtables and SSTables of a table at one moment, each ordered by newest data first. Immutable. It retains them
 /// from its creation until [ViewPins] finds that it has no readers.
@@ -18,6 +20,9 @@ public final class View {
                     .reversed()
                     .thenComparing(Comparator.comparingLong(TableFile::generation).reversed());
 
+    /// Up to so many files are checked one by one.
+    private static final int FEW_FILES = 16;
+
     /// The active one first.
     public final CountedMemtable[] memtables;
 
@@ -26,10 +31,26 @@ public final class View {
     /// The same files by key.
     public final FileRuns runs;
 
+    public final SpanLineage lineage;
+
+    /// Within a lineage, the memtables are numbered consecutively. This is the number of the active one.
+    public final long activeNumber;
+
+    // Computed on first use. A race computes them twice.
+    private volatile @Nullable PositionOrder forward;
+    private volatile @Nullable PositionOrder backward;
+
     /// Set by [ViewPins] before it looks for readers.
     volatile boolean isRetired;
 
-    private View(CountedMemtable[] memtables, TableFile[] sstables, FileRuns runs) {
+    private View(
+            CountedMemtable[] memtables,
+            TableFile[] sstables,
+            FileRuns runs,
+            SpanLineage lineage,
+            long activeNumber) {
+        this.lineage = lineage;
+        this.activeNumber = activeNumber;
         this.memtables = memtables;
         this.sstables = sstables;
         this.runs = runs;
@@ -45,18 +66,30 @@ public final class View {
         return this;
     }
 
-    static View of(List<CountedMemtable> memtables, Collection<? extends TableFile> sstables) {
-        return of(memtables, sstables, FileRuns.EMPTY);
+    static View of(CountedMemtable only, SpanLineage lineage) {
+        return new View(new CountedMemtable[] {only}, new TableFile[0], FileRuns.EMPTY, lineage, 0)
+                .retained();
     }
 
-    private static View of(
-            List<CountedMemtable> memtables,
-            Collection<? extends TableFile> sstables,
-            FileRuns previous) {
-        TableFile[] sorted = sstables.toArray(TableFile[]::new);
-        Arrays.sort(sorted, NEWEST_DATA_FIRST);
-        return new View(memtables.toArray(CountedMemtable[]::new), sorted, previous.regroup(sorted))
-                .retained();
+    /// Whether a read within a partition finds its files sooner in the [#positionOrder] than by their keys. Time windows
+    /// differ in their positions, and the files of a level in their keys.
+    ///
+    /// @param candidates the files that a search by key would leave
+    public boolean isSearchedByPosition(int candidates) {
+        return candidates > FEW_FILES && candidates >= sstables.length / FEW_FILES;
+    }
+
+    public PositionOrder positionOrder(boolean reversed) {
+        PositionOrder order = reversed ? backward : forward;
+        if (order == null) {
+            order = new PositionOrder(sstables, reversed);
+            if (reversed) {
+                backward = order;
+            } else {
+                forward = order;
+            }
+        }
+        return order;
     }
 
     public Memtable active() {
@@ -68,24 +101,51 @@ public final class View {
         List<CountedMemtable> all = new ArrayList<>(memtables.length + 1);
         all.add(fresh);
         all.addAll(List.of(memtables));
-        return new View(all.toArray(CountedMemtable[]::new), sstables, runs).retained();
+        return new View(
+                        all.toArray(CountedMemtable[]::new),
+                        sstables,
+                        runs,
+                        lineage,
+                        activeNumber + 1)
+                .retained();
     }
 
     /// Some of its SSTables, in their order, with its memtables. Holds nothing: valid while this one is pinned.
     public View restrictedTo(List<? extends TableFile> some) {
-        return new View(memtables, some.toArray(TableFile[]::new), FileRuns.of(some));
+        return new View(
+                memtables,
+                some.toArray(TableFile[]::new),
+                FileRuns.of(some),
+                lineage.restarted(),
+                0);
     }
 
     public View without(
             Collection<CountedMemtable> goneMemtables,
             Collection<? extends TableFile> goneSSTables,
             Collection<? extends TableFile> added) {
+        return without(goneMemtables, goneSSTables, added, lineage.restarted());
+    }
+
+    View without(
+            Collection<CountedMemtable> goneMemtables,
+            Collection<? extends TableFile> goneSSTables,
+            Collection<? extends TableFile> added,
+            SpanLineage next) {
         List<CountedMemtable> keptMemtables = new ArrayList<>(List.of(memtables));
         keptMemtables.removeAll(goneMemtables);
         List<TableFile> keptSSTables = new ArrayList<>(List.of(sstables));
         keptSSTables.removeAll(new HashSet<>(goneSSTables));
         keptSSTables.addAll(added);
-        return of(keptMemtables, keptSSTables, runs);
+        TableFile[] sorted = keptSSTables.toArray(TableFile[]::new);
+        Arrays.sort(sorted, NEWEST_DATA_FIRST);
+        return new View(
+                        keptMemtables.toArray(CountedMemtable[]::new),
+                        sorted,
+                        runs.regroup(sorted),
+                        next,
+                        activeNumber)
+                .retained();
     }
 
     public boolean holds(CountedMemtable memtable) {

@@ -556,7 +556,8 @@ public final class MemtableCursor extends ValueCursor {
         if (largeRows == null) {
             largeRows = new LargeRowReader();
         }
-        LargeRowReader.Omissions omissions = projection == null ? LargeRowReader.Omissions.NONE : projection::omitValue;
+        LargeRowReader.Omissions omissions =
+                projection == null ? LargeRowReader.Omissions.NONE : projection::omitValue;
         largeRows.read(memory(), entryVersion, omissions, largeRow);
         setValue(largeRow.array(), 0, largeRow.length());
     }
@@ -577,7 +578,11 @@ public final class MemtableCursor extends ValueCursor {
         byte[] near = key.toArray();
         NewerEntrySearch search =
                 reversed
-                        ? new NewerEntrySearch(stripe(), partition, out.toArray(), Arrays.copyOf(near, near.length + 1))
+                        ? new NewerEntrySearch(
+                                stripe(),
+                                partition,
+                                out.toArray(),
+                                Arrays.copyOf(near, near.length + 1))
                         : new NewerEntrySearch(stripe(), partition, near, out.toArray());
         int found = search.newerThan(timestamp, sequence, reversed);
         if (found == 0) {
@@ -585,7 +590,8 @@ public final class MemtableCursor extends ValueCursor {
         }
         StripeMemory in = memory();
         int block = in.word(found);
-        out.setLength(prefixLength).writeBytes(in.chunk(block), in.bytesOffset(block), in.bytesLength(block));
+        out.setLength(prefixLength)
+                .writeBytes(in.chunk(block), in.bytesOffset(block), in.bytesLength(block));
         int version = in.versionAt(found, sequence);
         return out.length() - ElementView.suffixLength(in.chunk(version), in.valueOffset(version));
     }

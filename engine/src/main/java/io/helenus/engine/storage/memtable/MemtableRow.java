@@ -1,11 +1,7 @@
 package io.helenus.engine.storage.memtable;
 
 import io.helenus.sstable.model.ByteWriter;
-import io.helenus.sstable.model.CellView;
-import io.helenus.sstable.model.Projection;
 import io.helenus.sstable.model.RowCursor;
-import io.helenus.sstable.model.RowReader;
-import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /// The result of looking up one entry in a memtable. Reusable; not thread-safe.
@@ -19,8 +15,11 @@ public final class MemtableRow {
     /// Lets the next lookups replace the large values of other columns by empty ones.
     ///
     /// @param columns ids in ascending order; null for all
+    @SuppressWarnings("ReferenceEquality") // saves a write barrier
     public void select(int @Nullable [] columns) {
-        wanted = columns;
+        if (wanted != columns) {
+            wanted = columns;
+        }
     }
 
     /// Whether there is a value. A deletion is not applied to it.
@@ -57,17 +56,11 @@ public final class MemtableRow {
         int offset = memory.valueOffset(version);
         int length = memory.valueLength(version);
         if (memory.base(version) != 0
-                || (length >= EntryUpdate.LARGE_BYTES && wanted != null && array[offset] >= 0)) {
-            new LargeRowReader().read(memory, version, this::omits, value);
+                || (wanted != null && LargeRowReader.isLargeRow(array, offset, length))) {
+            new LargeRowReader()
+                    .read(memory, version, LargeRowReader.Omissions.allBut(wanted), value);
         } else {
             value.writeBytes(array, offset, length);
         }
-    }
-
-    private boolean omits(CellView cell) {
-        return wanted != null
-                && cell.valueLength() > Projection.VALUE_BYTES_KEPT
-                && cell.columnId() < RowReader.FIRST_HIDDEN
-                && Arrays.binarySearch(wanted, cell.columnId()) < 0;
     }
 }

@@ -87,7 +87,8 @@ final class NewerEntrySearch {
         }
         int block = memory.word(limit);
         int offset = memory.bytesOffset(block);
-        return memory.comparePosition(node, memory.chunk(block), offset, memory.bytesLength(block)) < 0;
+        return memory.comparePosition(node, memory.chunk(block), offset, memory.bytesLength(block))
+                < 0;
     }
 
     private int searchEntries(int first, int limit) {

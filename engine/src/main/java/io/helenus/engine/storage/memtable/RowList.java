@@ -175,7 +175,8 @@ final class RowList {
     /// Finds the entry at a position, or links a new one without a version.
     ///
     /// @param level of the node if it is new; the list has room for it
-    int findOrInsert(int list, byte[] key, int offset, int length, int level, NewestTimestamp timestamps) {
+    int findOrInsert(
+            int list, byte[] key, int offset, int length, int level, NewestTimestamp timestamps) {
         int found = locate(list, key, offset, length);
         if (found != 0) {
             return found;

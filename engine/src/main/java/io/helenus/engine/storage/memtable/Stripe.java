@@ -331,7 +331,8 @@ final class Stripe {
 
     private int newVersion(Scratch scratch, byte[] mutation, long sequence) {
         MutationReader reader = scratch.reader;
-        return memory.newVersion(sequence, 0, 0, mutation, reader.valueOffset(), reader.valueLength());
+        return memory.newVersion(
+                sequence, 0, 0, mutation, reader.valueOffset(), reader.valueLength());
     }
 
     /// The scratch objects refer to the last mutation, which no budget counts.
@@ -351,16 +352,21 @@ final class Stripe {
             return;
         }
         // Readers look only at the header of an unpublished version, and pass on to older ones.
-        if (!isPublished && memory.setValue(head, next.base, next.array, next.offset, next.length)) {
+        if (!isPublished
+                && memory.setValue(head, next.base, next.array, next.offset, next.length)) {
             return;
         }
         int older = isPublished ? head : memory.older(head);
-        int version = memory.newVersion(sequence, older, next.base, next.array, next.offset, next.length);
+        int version =
+                memory.newVersion(sequence, older, next.base, next.array, next.offset, next.length);
         memory.setHead(entry, version);
         if (isPublished) {
             int lastBase = memory.base(head);
             int obsolete = lastBase != 0 && next.base == 0 ? lastBase : head;
-            supersede(version, sequence, StripeMemory.VERSION_HEADER_BYTES + memory.valueLength(obsolete));
+            supersede(
+                    version,
+                    sequence,
+                    StripeMemory.VERSION_HEADER_BYTES + memory.valueLength(obsolete));
         } else {
             replaceSuperseding(head, version);
             bury(head, sequence);
@@ -374,7 +380,8 @@ final class Stripe {
         int number = memory.deletions(partition);
         Version<RangeDeletions> head = deletionsOf(number);
         RangeDeletions old = head == null ? RangeDeletions.NONE : head.value;
-        RangeDeletions changed = old.with(start, end, reader.timestamp(), reader.deletionTime(), sequence);
+        RangeDeletions changed =
+                old.with(start, end, reader.timestamp(), reader.deletionTime(), sequence);
         if (changed == old) {
             return;
         }

@@ -445,7 +445,8 @@ final class StripeMemory {
         return VERSION_HEADER_BYTES + length + (base == 0 ? 0 : Integer.BYTES);
     }
 
-    private static void writeValue(byte[] chunk, int at, int base, byte[] value, int offset, int length) {
+    private static void writeValue(
+            byte[] chunk, int at, int base, byte[] value, int offset, int length) {
         Blocks.setInt(chunk, at + LENGTH, base == 0 ? length : length | OVERLAY);
         System.arraycopy(value, offset, chunk, at + VERSION_HEADER_BYTES, length);
         if (base != 0) {
@@ -538,7 +539,9 @@ final class StripeMemory {
     /// The version that has the rest of an overlay's row; 0 for any other version.
     int base(int version) {
         int length = Blocks.getInt(chunk(version), offset(version) + LENGTH);
-        return length >= 0 ? 0 : Blocks.getInt(chunk(version), valueOffset(version) + (length & ~OVERLAY));
+        return length >= 0
+                ? 0
+                : Blocks.getInt(chunk(version), valueOffset(version) + (length & ~OVERLAY));
     }
 
     int valueOffset(int version) {

@@ -1,5 +1,6 @@
 package io.helenus.engine.storage.read;
 
+import io.helenus.engine.storage.memtable.LargeRowReader;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.Cells;
 import io.helenus.sstable.model.PurgeRules;
@@ -7,6 +8,7 @@ import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowPurger;
 import io.helenus.sstable.model.RowReconciler;
 import io.helenus.sstable.model.RowView;
+import org.jspecify.annotations.Nullable;
 
 /// The row that `ReadView.readRow` found, reconciled over all memtables and SSTables, without what a
 /// deletion shadows. Reused; one thread. The bytes are valid until the next read into this object.
@@ -17,12 +19,14 @@ public final class RowResult {
     private final RowView row = new RowView();
     private ByteWriter merged = new ByteWriter(256);
     private ByteWriter scratch = new ByteWriter(256);
+    private final ByteWriter trimmed = new ByteWriter(0);
     private byte[] array = NOTHING;
     private int offset;
     private int length;
     private long deletionTimestamp = RowCursor.NO_DELETION;
     private int deletionTime;
     private boolean keepsShadowed;
+    private int @Nullable [] selected;
 
     /// A result that merges every stored entry of the row, and does not apply range deletions.
     public static RowResult withShadowed() {
@@ -73,9 +77,34 @@ public final class RowResult {
             length = bytes;
             return;
         }
-        scratch.clear();
-        reconciler.merge(array, offset, length, from, at, bytes, scratch);
+        if (trim(array, offset, length, scratch.clear())) {
+            takeScratch();
+        }
+        if (trim(from, at, bytes, trimmed.clear())) {
+            reconciler.merge(
+                    array, offset, length, trimmed.array(), 0, trimmed.length(), scratch.clear());
+            trimmed.release();
+        } else {
+            reconciler.merge(array, offset, length, from, at, bytes, scratch.clear());
+        }
         takeScratch();
+    }
+
+    /// Lets it replace the large values of other columns by empty ones, where it would have to copy them.
+    ///
+    /// @param columns ids in ascending order; null for all
+    @SuppressWarnings("ReferenceEquality") // saves a write barrier
+    public void select(int @Nullable [] columns) {
+        if (selected != columns) {
+            selected = columns;
+        }
+    }
+
+    private boolean trim(byte[] from, int at, int bytes, ByteWriter out) {
+        return selected != null
+                && LargeRowReader.isLargeRow(from, at, bytes)
+                && new LargeRowReader()
+                        .trim(from, at, bytes, LargeRowReader.Omissions.allBut(selected), out);
     }
 
     /// The same for bytes that will not stay what they are.
@@ -84,10 +113,12 @@ public final class RowResult {
             add(from, at, bytes);
             return;
         }
-        merged.clear().writeBytes(from, at, bytes);
+        if (!trim(from, at, bytes, merged.clear())) {
+            merged.writeBytes(from, at, bytes);
+        }
         array = merged.array();
         offset = 0;
-        length = bytes;
+        length = merged.length();
     }
 
     public void addDeletion(long timestamp, int time) {

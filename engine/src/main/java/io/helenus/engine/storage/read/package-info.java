@@ -7,6 +7,10 @@
 /// | class             | job                                                               |
 /// |-------------------|-------------------------------------------------------------------|
 /// | `RowResult`       | reconciles the versions of one row for a point read               |
+/// | `FileCursors`     | opens the SSTables of a partition as the merge reaches them       |
+/// | `PendingFiles`    | the SSTables that it has not reached                              |
+/// | `ShadowedRuns`    | finds how far a deletion shadows all sources                      |
+/// | `ReadWork`        | counts decoded entries and opened cursors                         |
 /// | `RunCursor`       | iterates over one run                                             |
 /// | `UndroppedCursor` | hides the cells of dropped columns from reads                     |
 /// | `DroppedContent`  | purges the cells of dropped columns from new SSTables             |

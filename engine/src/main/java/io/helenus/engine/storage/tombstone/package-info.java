@@ -1,0 +1,39 @@
+/// Lets reads of a partition pass over long runs of dead rows, such as the finished jobs of a queue. No single SSTable shows
+/// that a range is dead, because rows and their tombstones lie in different files. So the first read decodes the run, and
+/// caches what it found for the later ones. Nothing is stored on disk.
+///
+/// Called by `ReadView` on the thread of the read. The cache is shared by all threads, and takes no lock.
+///
+/// | class | job |
+/// |---|---|
+/// | `TombstoneRules` | what one read regards as dead |
+/// | `DeadItems` | classifies and hashes the items of a cursor |
+/// | `TombstoneSkipCursor`, `BufferedItems` | omit the runs from a merge |
+/// | `DeadRun` | divides one run into spans, and looks them up |
+/// | `DeadSpan`, `SpanSummary`, `SpanCache` | the cached spans |
+/// | `SpanLineage`, `PartitionSnapshot` | decide whether a span is still true |
+/// | `GapDigests` | describe omitted tombstones to a coordinator |
+///
+/// # Spans
+///
+/// The hash of its key makes one dead row in eight a *checkpoint*, and one checkpoint in four reaches each higher level. A
+/// *span* leads from a checkpoint to the next one of at least its level. Spans thus form a skip list that is the same on
+/// every replica. A read crosses n dead rows in O(log n) spans, and a write into the run invalidates one span of each level.
+///
+/// # Validity
+///
+/// Writes do not know the cache. A span records the memtable and the sequence at which it was read, and a reader searches
+/// the memtables for a later change in its range. A flush makes that check for all spans of its table, before its memtable
+/// goes. A compaction leaves dead rows dead. Any other change of the files, such as an import, streaming, healing or a
+/// truncation, starts a new lineage, which has no spans.
+///
+/// # Replicas
+///
+/// A read of one replica omits a run without a trace. So do replicas for tombstones past their grace period. Other
+/// tombstones must be compared, or a quorum read could report a deletion that only one replica has, without repairing it. A
+/// replica therefore replaces them by a *gap*: a range without items or deletions, with one digest for each of its spans. The
+/// coordinator uses the responses only as far as their digests agree. A cursor emits the same with and without cached spans.
+@NullMarked
+package io.helenus.engine.storage.tombstone;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,161 @@
+package io.helenus.engine.storage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.helenus.engine.storage.mutation.MutationWriter;
+import io.helenus.engine.storage.tombstone.TombstoneRules;
+import io.helenus.engine.util.shortcut.Shortcut;
+import io.helenus.sstable.file.ReadMode;
+import io.helenus.sstable.model.ByteWriter;
+import io.helenus.sstable.model.RowCursor;
+import io.helenus.sstable.model.RowKeys;
+import io.helenus.sstable.model.RowReader;
+import io.helenus.sstable.model.RowWriter;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Random;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.ShrinkingMode;
+
+/// Reads of a partition in which most rows are dead, while writes and flushes invalidate what earlier reads have cached.
+final class DeadRowsPropertyTest {
+    private static final int ROWS = 1_500;
+    private static final int TIME = 1_000;
+    private static final byte[] VALUE = {1};
+
+    private record Query(int from, int to, boolean reversed, TombstoneRules rules) {}
+
+    private record Result(List<String> rows, String digests) {}
+
+    private Random random = new Random(0);
+    private OneTable table = new OneTable(random, TableSettings.defaults());
+    private long clock;
+
+    @Property(tries = 100, seed = "1", shrinking = ShrinkingMode.OFF)
+    void skippingChangesNoRowAndCachingNoDigest(@ForAll long seed) throws IOException {
+        random = new Random(seed);
+        table = new OneTable(random, TableSettings.defaults());
+        table.node.start();
+        int stride = List.of(1, ROWS - 1, 7).get(random.nextInt(3));
+        int kinds = 1 + random.nextInt(4);
+        for (int i = 0; i < 2 * ROWS; i++) {
+            int row = i * stride % ROWS;
+            write(row, i < ROWS ? 4 : random.nextInt(kinds), ++clock);
+            if (random.nextInt(ROWS) == 0) {
+                table.flush();
+            }
+        }
+        Query usual = query(0, ROWS);
+        for (int step = 0; step < 25; step++) {
+            int from = random.nextInt(ROWS);
+            check(random.nextInt(3) > 0 ? usual : query(from, random.nextInt(from, ROWS)));
+        }
+        table.node.close();
+    }
+
+    private Query query(int from, int to) {
+        long purgeable = random.nextInt(3) == 0 ? Long.MAX_VALUE : TIME + random.nextInt(4);
+        var rules =
+                new TombstoneRules(
+                        TIME + 5 + random.nextInt(4),
+                        purgeable,
+                        RowReader.ALL,
+                        1 + random.nextInt(30));
+        return new Query(from, to, random.nextBoolean(), rules);
+    }
+
+    /// The older view reads last, when the cache describes a later state.
+    private void check(Query query) {
+        try (ReadView older = table.store().read(table.node.context())) {
+            List<String> before = read(older, query, false).rows();
+            for (int i = random.nextInt(4); i > 0; i--) {
+                change();
+            }
+            try (ReadView view = table.store().read(table.node.context())) {
+                Result cached = read(view, query, true);
+                assertThat(cached.rows()).isEqualTo(read(view, query, false).rows());
+                view.restrictTo(view.sstables()); // has no cached spans
+                assertThat(read(view, query, true)).isEqualTo(cached);
+            }
+            assertThat(read(older, query, true).rows()).isEqualTo(before);
+        }
+    }
+
+    private void change() {
+        switch (random.nextInt(12)) {
+            case 0 -> table.flush();
+            case 1 -> {
+                var _ = table.store().flush(); // leaves a second memtable until the executor runs
+            }
+            default ->
+                    write(
+                            random.nextInt(10) * ROWS / 10 + 70,
+                            random.nextInt(7),
+                            random.nextInt(5) == 0 ? random.nextLong(clock) : ++clock);
+        }
+    }
+
+    /// Kinds 0 to 3 leave the row dead.
+    private void write(int row, int kind, long timestamp) {
+        MutationWriter mutation = Cql.mutation(1);
+        ByteWriter value = new ByteWriter();
+        byte[] position = Cql.row(row);
+        int time = TIME + row * 3 / ROWS;
+        switch (kind) {
+            case 0, 3 -> new RowWriter().beginDeletedRow(value, timestamp, time).end();
+            case 1 -> Cql.deletion(mutation, Cql.before(row), Cql.after(row), timestamp, TIME + 1);
+            case 2 ->
+                    new RowWriter()
+                            .beginExpiringRow(value, timestamp, 4, time + 4)
+                            .expiringCell(1, timestamp, 4, time + 4, VALUE, 0, 1)
+                            .end();
+            case 4 -> value = Cql.insert(timestamp, "job");
+            case 5 -> {
+                position = Cql.element(position, 2, 1);
+                RowWriter.element(value, 4, timestamp, VALUE, 0, 1);
+            }
+            default ->
+                    Cql.deletion(
+                            mutation, Cql.before(row), Cql.before(row + 200), timestamp, TIME + 1);
+        }
+        if (value.length() > 0) {
+            Cql.entry(mutation, position, value);
+        }
+        if (kind == 3) {
+            RowWriter.columnDeletion(value.clear(), timestamp + 1, time);
+            Cql.entry(mutation, Cql.column(position, 2), value);
+        }
+        assertThat(table.node.write(table.store(), mutation.finish()).applied).isTrue();
+    }
+
+    private Result read(ReadView view, Query query, boolean skips) {
+        for (Shortcut shortcut : Shortcut.values()) {
+            table.node.engine().shortcuts().setEnabled(shortcut, skips);
+        }
+        byte[] from = Cql.key(1, Cql.before(query.from));
+        byte[] to = Cql.key(1, Cql.after(query.to));
+        ByteWriter digests = new ByteWriter();
+        RowCursor merged =
+                view.cursor(from, 0, from.length, to, 0, to.length, query.reversed, ReadMode.FILL);
+        List<String> rows = new ArrayList<>();
+        try (RowCursor cursor =
+                view.skipTombstones(
+                        merged, query.rules, query.rules.isCompared() ? digests : null, () -> {})) {
+            int[] slots = {RowReader.UNWANTED, 0, 1};
+            RowReader reader =
+                    new RowReader()
+                            .open(cursor, query.reversed, slots, 2, true, query.rules.nowSeconds());
+            while (reader.next()) {
+                if (reader.isLive()) {
+                    int at = reader.keyOffset() + RowKeys.partitionLength(from, 0) + 1;
+                    int row = ByteWriter.getInt(reader.keyArray(), at) ^ Integer.MIN_VALUE;
+                    rows.add(row + "@" + (reader.cellLength(0) < 0 ? "" : reader.cellTimestamp(0)));
+                }
+            }
+        }
+        return new Result(rows, HexFormat.of().formatHex(digests.toArray()));
+    }
+}
