@@ -9,20 +9,46 @@ import org.jspecify.annotations.Nullable;
 /// What the engine records while it executes a [Request], outside the released API. It is created on first use, so a
 /// request that completes on its event loop without warnings or a trace has none. [Request#reset] drops the whole
 /// object, so no field can leak into the next request. One thread at a time.
-final class ExecutionState {
+public final class ExecutionState {
+    /// Work of an attempt on an event loop that the next attempt may continue. It pins nothing, and can be dropped.
+    public interface Progress {
+        /// The memory that it holds and that the request has not counted yet.
+        int heldBytes();
+    }
+
+    private @Nullable Progress progress;
     @Nullable RequestAccount account;
     @Nullable UUID tracingId;
 
     /// Texts for the frame's warnings, in order.
     private @Nullable List<String> warnings;
 
-    /// The state of a detached request, which shares only the memory account; null if there is none.
+    ExecutionState() {}
+
+    public static void saveProgress(Request request, Progress progress) {
+        request.execution().progress = progress;
+    }
+
+    /// Removes the saved progress from a request.
+    public static @Nullable Progress takeProgress(Request request) {
+        Progress saved = request.execution().progress;
+        request.execution().progress = null;
+        return saved;
+    }
+
+    public static int progressBytes(Request request) {
+        Progress saved = request.execution().progress;
+        return saved == null ? 0 : saved.heldBytes();
+    }
+
+    /// The state of a detached request, which shares only the memory account and the progress; null if it has neither.
     @Nullable ExecutionState forNextAttempt() {
-        if (account == null) {
+        if (account == null && progress == null) {
             return null;
         }
         ExecutionState next = new ExecutionState();
         next.account = account;
+        next.progress = progress;
         return next;
     }
 

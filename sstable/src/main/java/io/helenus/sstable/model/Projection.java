@@ -9,7 +9,7 @@ public final class Projection {
     /// read repair can use the entries of a read that has omitted nothing.
     public static final int VALUE_BYTES_KEPT = 256;
 
-    static final int ELEMENTS_KEPT = 16;
+    public static final int ELEMENTS_KEPT = 16;
 
     private final BitSet unneeded;
     private long omittedBytes;

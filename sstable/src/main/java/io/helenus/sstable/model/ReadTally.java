@@ -13,6 +13,7 @@ public final class ReadTally {
     private int tombstonesMax = Integer.MAX_VALUE;
     private long bytesMax = Long.MAX_VALUE;
     private int tombstones;
+    private int tombstonesAtLastRow;
     private int rows;
     private int liveRows;
     private long bytes;
@@ -29,9 +30,26 @@ public final class ReadTally {
         this.tombstonesMax = tombstonesMax;
         this.bytesMax = bytesMax;
         tombstones = 0;
+        tombstonesAtLastRow = 0;
         rows = 0;
         liveRows = 0;
         bytes = 0;
+    }
+
+    /// The counts at the end of a row.
+    public record Counts(int tombstones, int rows, int liveRows, long bytes) {}
+
+    /// The counts without the boundaries after the last row, which a resumed read passes again.
+    public Counts save() {
+        return new Counts(tombstonesAtLastRow, rows, liveRows, bytes);
+    }
+
+    public void restore(Counts saved) {
+        tombstones = saved.tombstones;
+        tombstonesAtLastRow = tombstones;
+        rows = saved.rows;
+        liveRows = saved.liveRows;
+        bytes = saved.bytes;
     }
 
     boolean counts(int deletionTime) {
@@ -49,6 +67,7 @@ public final class ReadTally {
             liveRows++;
         }
         tombstones += tombstonesInIt;
+        tombstonesAtLastRow = tombstones;
         bytes += bytesOfIt;
         check();
     }

@@ -5,6 +5,7 @@ import io.helenus.engine.cluster.clock.WriteClock;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.query.BoundValues;
 import io.helenus.engine.query.ClientState;
+import io.helenus.engine.query.ExecutionState;
 import io.helenus.engine.query.ReadFollower;
 import io.helenus.engine.query.ReadLeader;
 import io.helenus.engine.query.Request;
@@ -14,6 +15,7 @@ import io.helenus.engine.query.SharedReads;
 import io.helenus.engine.query.access.DataPermissions;
 import io.helenus.engine.query.changefeed.ChangeQueries;
 import io.helenus.engine.query.select.SelectPlan;
+import io.helenus.engine.query.select.SuspendedRead;
 import io.helenus.engine.query.statement.Statement;
 import io.helenus.engine.replication.Coordinator;
 import io.helenus.engine.replication.ratelimit.PartitionAdmission;
@@ -25,7 +27,10 @@ import io.helenus.engine.replication.replica.protocol.ReplicaFormatException;
 import io.helenus.engine.replication.request.CoordinatorEnvironment;
 import io.helenus.engine.replication.transaction.PartitionRead;
 import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.storage.ReadView;
+import io.helenus.engine.storage.selection.UnknownLivenessException;
 import io.helenus.engine.util.clock.WallClock;
+import io.helenus.engine.util.shortcut.Shortcut;
 import io.helenus.engine.util.tracing.Trace;
 import io.helenus.sstable.file.CorruptSSTableException;
 import io.helenus.sstable.file.SSTableVersionException;
@@ -35,6 +40,7 @@ import io.helenus.sstable.model.RowKeys;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /// Executes `SELECT` on stored tables, virtual tables and change feeds, and `EXPLAIN`. Any thread.
 public final class ReadExecution {
@@ -42,6 +48,14 @@ public final class ReadExecution {
     private static final int LOOP_VALUE_BYTES_MAX = 4_096;
 
     private static final long LWT_POLL_NANOS = 1_000_000;
+
+    /// The identical responses of a replicated read that has left its event loop.
+    private record Responses(AsyncRead read) implements ExecutionState.Progress {
+        @Override
+        public int heldBytes() {
+            return 0; // counted since the requests were sent
+        }
+    }
 
     private final SchemaAuthority schemas;
     private final Authorizer authorizer;
@@ -122,9 +136,11 @@ public final class ReadExecution {
         read.table().replicas().requireRead(request.consistency);
         SelectPlan plan = read.plan();
         AsyncRead asked = request.asked;
+        ExecutionState.Progress progress = ioAllowed ? ExecutionState.takeProgress(request) : null;
         long begun = asked == null ? wallMicros.getAsLong() : request.begunMicros;
+        boolean mayRunHere = ioAllowed || asked != null || plan.startsOnLoop(request);
         boolean hasLists = !plan.simpleRow() && values.bytes() > LOOP_VALUE_BYTES_MAX;
-        if (!ioAllowed && (hasLists || !plan.mayRunOnLoop() && read.sharingKey() == null)) {
+        if (!ioAllowed && (hasLists || !mayRunHere && read.sharingKey() == null)) {
             request.sharedReads = null;
             request.begunMicros = begun;
             return Outcome.NEEDS_IO;
@@ -132,7 +148,8 @@ public final class ReadExecution {
         boolean isSerialOnOnlyReplica =
                 request.consistency.isSerial() && read.table().replicas().areHereOnly();
         long evaluated = isSerialOnOnlyReplica ? clock.serialMicros(begun) : begun;
-        worker.startEvaluation(request, values, evaluated);
+        // Cells must not expire between the two parts of a resumed read.
+        worker.startEvaluation(request, values, progress == null ? evaluated : request.begunMicros);
         int start = body.length();
         ReadCommand command = worker.select.begin(plan, request, read.table(), ioAllowed);
         if (!request.isPartitionAdmitted) {
@@ -154,7 +171,7 @@ public final class ReadExecution {
             command = worker.select.begin(plan, request, read.table(), true);
         }
         boolean isShared = SharedReads.join(read.sharingKey(), request, values, begun);
-        if (isShared || !ioAllowed && !plan.mayRunOnLoop()) {
+        if (isShared || !mayRunHere) {
             request.begunMicros = begun;
             return isShared ? Outcome.ASKED : Outcome.NEEDS_IO;
         }
@@ -165,6 +182,9 @@ public final class ReadExecution {
             request.begunMicros = begun;
             return Outcome.NEEDS_IO;
         }
+        if (worker.reads.uses(Shortcut.SKIP_UNSELECTED)) {
+            worker.select.skipUnselected();
+        }
         if (asked == null && !ioAllowed && !request.isTraced()) {
             asked = worker.reads.ask(command, request.consistency);
             if (asked != null) {
@@ -174,15 +194,14 @@ public final class ReadExecution {
             }
         }
         try (RowAccess rows =
-                asked != null
-                        ? worker.reads.open(command, asked)
-                        : serial != null
-                                ? worker.reads.adopt(serial, command, request.consistency)
-                                : hasFailedHere
-                                        ? worker.reads.openOnReplicas(command, request.consistency)
-                                        : worker.reads.open(
-                                                command, request.consistency, ioAllowed)) {
-            if (worker.select.execute(rows, body)) {
+                hasFailedHere && serial == null
+                        ? worker.reads.openOnReplicas(command, request.consistency)
+                        : open(worker, command, request, serial, progress, ioAllowed)) {
+            if (worker.reads.isLocal(rows)
+                    ? executeLocal(worker, read, request, rows, progress, body, ioAllowed)
+                    : worker.select.execute(rows, body)) {
+                plan.history()
+                        .recordCompleted(worker.select.rowsScanned(), worker.select.bytesScanned());
                 int sstables = localSSTables(worker, rows);
                 meter.read(worker, bound, read, request, sstables, begun);
                 if (ioAllowed) {
@@ -206,6 +225,75 @@ public final class ReadExecution {
         }
         body.setLength(start);
         request.begunMicros = begun;
+        return leaveLoop(worker, plan, request);
+    }
+
+    private static RowAccess open(
+            Worker worker,
+            ReadCommand command,
+            Request request,
+            @Nullable ReplicaReadMerger serial,
+            ExecutionState.@Nullable Progress progress,
+            boolean ioAllowed) {
+        if (request.asked != null) {
+            return worker.reads.open(command, request.asked);
+        }
+        if (serial != null) {
+            return worker.reads.adopt(serial, command, request.consistency);
+        }
+        RowAccess resumed =
+                progress instanceof Responses(AsyncRead read) ? read.resume(command) : null;
+        return resumed != null
+                ? resumed
+                : worker.reads.open(command, request.consistency, ioAllowed);
+    }
+
+    /// @return false if the read has to leave its event loop
+    private static boolean executeLocal(
+            Worker worker,
+            Statement.Read read,
+            Request request,
+            RowAccess rows,
+            ExecutionState.@Nullable Progress progress,
+            ByteWriter body,
+            boolean ioAllowed) {
+        ReadView view = worker.reads.localView();
+        try {
+            if (worker.select.executeLocal(
+                    rows, view, progress instanceof SuspendedRead earlier ? earlier : null, body)) {
+                return true;
+            }
+        } catch (UnknownLivenessException e) {
+            worker.select.discardGroup();
+            var _ = worker.select.begin(read.plan(), request, read.table(), ioAllowed);
+            return worker.select.execute(rows, body);
+        } catch (BlockNotCachedException e) {
+            // The rows before the missing block are kept.
+        }
+        // Reads may still join a leader's group, and its execution has to begin after they have
+        // arrived.
+        SuspendedRead suspended =
+                request.shared == null && mayResume(worker, request)
+                        ? worker.select.suspend(view)
+                        : null;
+        if (suspended != null) {
+            ExecutionState.saveProgress(request, suspended);
+        }
+        return false;
+    }
+
+    private static boolean mayResume(Worker worker, Request request) {
+        return worker.reads.uses(Shortcut.RESUME_READS) && !request.consistency.isSerial();
+    }
+
+    private static Outcome leaveLoop(Worker worker, SelectPlan plan, Request request) {
+        if (!plan.isPlainRead()) {
+            plan.history().recordLeftLoop();
+        }
+        AsyncRead asked = request.asked;
+        if (asked != null && mayResume(worker, request) && asked.isResumable()) {
+            ExecutionState.saveProgress(request, new Responses(asked));
+        }
         return Outcome.NEEDS_IO;
     }
 

@@ -77,7 +77,7 @@ public final class RequestMeter {
         if (statement instanceof Statement.Write write) {
             classify(write, Operation.WRITE, request);
         } else if (statement instanceof Statement.Read read) {
-            Operation operation = read.plan().mayRunOnLoop() ? Operation.READ : Operation.SCAN;
+            Operation operation = read.plan().isPlainRead() ? Operation.READ : Operation.SCAN;
             countIn(read.table(), operation, request);
         } else if (statement instanceof Statement.ReadChanges read) {
             countIn(read.plan().base(), Operation.SCAN, request);
@@ -121,14 +121,14 @@ public final class RequestMeter {
         long micros = now - begunMicros;
         SelectExecution select = worker.select;
         Counts counts = read.table().counts(worker.slot);
-        boolean isScan = !read.plan().mayRunOnLoop();
+        boolean isScan = !read.plan().isPlainRead();
         if (worker.slot == Counts.SHARED_SLOT) {
             long all = request.begunMicros == 0 ? micros : now - request.begunMicros;
             counts.add(isScan ? Measure.LOCAL_SCAN : Measure.LOCAL_READ, micros);
             counts.add(isScan ? Measure.COORDINATOR_SCAN : Measure.COORDINATOR_READ, all);
             micros = all;
         } else {
-            counts.add(Measure.LOCAL_READ, micros);
+            counts.add(isScan ? Measure.LOCAL_SCAN : Measure.LOCAL_READ, micros);
         }
         request.elapsedMicros = micros;
         counts.add(Measure.ROWS_PER_READ, select.rowsRead());

@@ -96,6 +96,45 @@ final class PageWriter {
         }
     }
 
+    /// An unfinished page of an unsorted result.
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    record Saved(
+            byte[] rows,
+            int rowCount,
+            int leftInPartition,
+            byte[] lastKey,
+            int lastKeyIndex,
+            int lastLeftInPartition,
+            @Nullable RowGroup group,
+            int groupKeyIndex) {}
+
+    Saved save() {
+        return new Saved(
+                rows.toArray(),
+                rowCount,
+                leftInPartition,
+                lastKey.toArray(),
+                lastKeyIndex,
+                lastLeftInPartition,
+                plan().aggregates() ? group.detach() : null,
+                groupKeyIndex);
+    }
+
+    /// After [#start] for the same request.
+    void restore(Saved saved) {
+        rows.writeBytes(saved.rows);
+        rowCount = saved.rowCount;
+        rowsLeft -= rowCount;
+        leftInPartition = saved.leftInPartition;
+        lastKey.clear().writeBytes(saved.lastKey);
+        lastKeyIndex = saved.lastKeyIndex;
+        lastLeftInPartition = saved.lastLeftInPartition;
+        groupKeyIndex = saved.groupKeyIndex;
+        if (saved.group != null) {
+            group.takeOver(saved.group);
+        }
+    }
+
     private SelectPlan plan() {
         return Preconditions.present(plan, "Not started");
     }

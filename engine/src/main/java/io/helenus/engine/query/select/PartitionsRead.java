@@ -5,22 +5,46 @@ import io.helenus.engine.replication.read.PositionRange;
 import io.helenus.engine.replication.read.ReadCommand;
 import io.helenus.engine.replication.read.RowAccess;
 import io.helenus.sstable.model.ByteWriter;
+import io.helenus.sstable.model.ReadTally;
 import io.helenus.sstable.model.RowCursor;
+import io.helenus.sstable.model.RowKeys;
 import io.helenus.sstable.model.RowReader;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Reads the partitions that a statement selects by key, in sequence, each at the positions of the command. Reusable;
 /// not thread-safe.
 final class PartitionsRead {
-    /// More rows than may be looked at here.
-    private static final int TOO_MANY = -1;
+    /// Where a read has stopped.
+    ///
+    /// @param partition its index in the command
+    /// @param bound the position behind the last row that was read of it; null if there was none
+    /// @param hasRows whether it has had a live row
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    record Position(
+            int partition,
+            byte @Nullable [] bound,
+            boolean hasRows,
+            ReadTally.Counts tally,
+            int aggregatedRows) {}
 
     private final RowScanner rows;
     private final RowReader reader;
     private final ReadBudget budget;
     private final ReadGuard guard;
     private final PageWriter page;
+
+    private int partition;
+    private boolean hasRows;
+
+    /// False while a row is being added to the page, which an exception leaves incomplete.
+    private boolean isBetweenRows;
+
+    /// On an event loop, the key of the partition's last row on the general path. The page has that of later, copied rows.
+    private final ByteWriter lastRow = new ByteWriter();
+
+    private int pageRowsAtLastRow;
 
     PartitionsRead(
             RowScanner rows,
@@ -35,30 +59,43 @@ final class PartitionsRead {
         this.page = page;
     }
 
+    /// @param from null to start; otherwise the page and the guard have been restored
     /// @return false if it became too much for here
     boolean run(
             SelectPlan plan,
             Request request,
             CommandWriter commands,
             SelectValues values,
-            RowAccess access) {
+            RowAccess access,
+            @Nullable Position from) {
         ReadCommand command = commands.command();
-        for (int i = 0; i < command.partitions() && !page.isDone(); i++) {
+        int first = from == null ? 0 : from.partition;
+        for (int i = first; i < command.partitions() && !page.isDone(); i++) {
             rows.keyIndex(commands.firstKey() + i);
-            if (i > 0) {
+            if (i > first) {
                 guard.endCommand(plan, request, rows.partition());
                 guard.startCommand();
             }
             PagingState resumed = i == 0 ? values.resumed() : null;
             ByteWriter prefix = command.prefix(i);
+            Position within = i == first ? from : null;
+            int limit = resumed == null ? values.perPartitionLimit() : resumed.leftInPartition;
             rows.enterPartition(
                     prefix.array(),
                     0,
                     prefix.length(),
-                    resumed == null ? values.perPartitionLimit() : resumed.leftInPartition);
-            if (!readPartition(plan, commands, i, resumed, access)) {
+                    within == null ? limit : page.leftInPartition());
+            partition = i;
+            hasRows = resumed != null;
+            lastRow.clear();
+            endRow();
+            boolean isSkipped =
+                    page.isPartitionDone()
+                            || resumed != null && resumed.isPartitionDone(plan.reversed());
+            if (!isSkipped && !readPartition(plan, commands, within, access)) {
                 return false;
             }
+            isBetweenRows = false;
             page.endPartition();
             if (i == command.partitions() - 1) {
                 page.endPartitions();
@@ -67,85 +104,116 @@ final class PartitionsRead {
         return true;
     }
 
-    private boolean readPartition(
-            SelectPlan plan,
-            CommandWriter commands,
-            int index,
-            @Nullable PagingState resumed,
-            RowAccess access) {
-        if (page.isPartitionDone() || resumed != null && resumed.isPartitionDone(plan.reversed())) {
-            return true;
+    /// Where the last [#run] on an event loop has stopped; null if it cannot continue, or has read nothing.
+    @Nullable Position position(boolean reversed) {
+        boolean hasCopied = page.rowCount() > pageRowsAtLastRow;
+        ByteWriter last = hasCopied ? page.lastKey() : lastRow;
+        if (!isBetweenRows || isDone() || partition == 0 && last.length() == 0) {
+            return null;
         }
-        if (plan.needsStatic() && !rows.readStatic(access.statics(index))) {
+        byte[] bound = null;
+        if (last.length() > 0) {
+            // The elements of a row lie between its key and that key's successor.
+            bound = Arrays.copyOfRange(last.array(), rows.partition().length(), last.length());
+            bound[bound.length - 1] = reversed ? RowKeys.ROW_END : RowKeys.ROW_END + 1;
+        }
+        return new Position(
+                partition,
+                bound,
+                hasRows || hasCopied,
+                reader.tally().save(),
+                rows.aggregatedRows());
+    }
+
+    private void restore(Position from, ReadCommand command) {
+        rows.aggregatedRows(from.aggregatedRows);
+        if (from.bound != null) {
+            hasRows = from.hasRows;
+            reader.tally().restore(from.tally); // which has counted the static row
+            command.resumeAt(partition, from.bound);
+        }
+    }
+
+    private boolean readPartition(
+            SelectPlan plan, CommandWriter commands, @Nullable Position from, RowAccess access) {
+        if (plan.needsStatic() && !rows.readStatic(access.statics(partition))) {
             return false;
+        }
+        if (from != null) {
+            restore(from, commands.command());
         }
         StoredRow row = rows.row();
         if (plan.distinct() && row.hasStatic()) {
-            rows.offerPartition();
+            offerPartition();
             return true;
         }
-        boolean any = resumed != null;
-        int ranges = commands.command().positions(index).size();
+        int ranges = commands.command().positions(partition).size();
         for (int i = 0; i < ranges; i++) {
             int range = plan.reversed() ? ranges - 1 - i : i;
-            int found = readRange(plan, access, index, range, commands.positions());
-            if (found == TOO_MANY) {
+            if (!readRange(plan, access, range, commands.positions())) {
                 return false;
             }
-            any |= found > 0;
-            if (isDone() || plan.distinct() && found > 0) {
+            if (isDone() || plan.distinct() && hasRows) {
                 return true;
             }
         }
-        if (!any && row.hasStatic() && plan.returnsStaticOnly()) {
-            rows.offerPartition();
+        if (!hasRows && row.hasStatic() && plan.returnsStaticOnly()) {
+            offerPartition();
         }
         return true;
     }
 
+    private void offerPartition() {
+        isBetweenRows = false;
+        rows.offerPartition();
+    }
+
     /// @param wanted the parts of the range that are asked for; null for all of it
-    /// @return how many rows are there and live, or [#TOO_MANY]
-    private int readRange(
-            SelectPlan plan,
-            RowAccess access,
-            int index,
-            int range,
-            @Nullable List<PositionRange> wanted) {
+    /// @return false if the event loop's budget is used up
+    private boolean readRange(
+            SelectPlan plan, RowAccess access, int range, @Nullable List<PositionRange> wanted) {
         if (!budget.take()) { // where nothing is, many ranges cost time, too
-            return TOO_MANY;
+            return false;
         }
-        int found = 0;
         byte[] resumeAt =
-                plan.sortedColumns() > 0 ? page.sorted().resumePosition(plan, index) : null;
-        try (RowCursor cursor = access.range(index, range)) {
+                plan.sortedColumns() > 0 ? page.sorted().resumePosition(plan, partition) : null;
+        try (RowCursor cursor = access.range(partition, range)) {
             rows.open(cursor, plan.reversed());
-            while (true) {
-                found += wanted == null ? rows.copyRun(cursor) : 0;
+            do {
+                hasRows |= wanted == null && rows.copyRun(cursor) > 0;
                 if (isDone() || !reader.next()) {
-                    return found;
+                    return true;
                 }
-                if (!budget.take()) {
-                    return TOO_MANY;
+                beginRow();
+                if ((wanted == null || !skipGap(wanted, plan.reversed())) && reader.isLive()) {
+                    hasRows = true;
+                    // The first live row is still read, to know that the partition is not
+                    // static-only.
+                    if (resumeAt != null && rows.isBefore(resumeAt)) {
+                        rows.skipTo(resumeAt);
+                    } else if (plan.distinct()) {
+                        offerPartition();
+                        return true;
+                    } else {
+                        rows.offerRow();
+                    }
                 }
-                if (wanted != null && skipGap(wanted, plan.reversed()) || !reader.isLive()) {
-                    continue;
-                }
-                found++;
-                // The first live row is still read, to know that the partition is not static-only.
-                if (resumeAt != null && rows.isBefore(resumeAt)) {
-                    rows.skipTo(resumeAt);
-                    continue;
-                }
-                if (plan.distinct()) {
-                    rows.offerPartition();
-                    return found;
-                }
-                rows.offerRow();
-                if (isDone()) {
-                    return found;
-                }
-            }
+                endRow();
+            } while (budget.take() && !isDone());
+            return isDone();
         }
+    }
+
+    private void beginRow() {
+        isBetweenRows = false;
+        if (budget.isOnLoop()) {
+            lastRow.clear().writeBytes(reader.keyArray(), reader.keyOffset(), reader.keyLength());
+        }
+    }
+
+    private void endRow() {
+        isBetweenRows = true;
+        pageRowsAtLastRow = page.rowCount();
     }
 
     /// @return whether the reader was between two of the ranges

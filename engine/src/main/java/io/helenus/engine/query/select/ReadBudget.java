@@ -23,6 +23,17 @@ final class ReadBudget {
         left = ioAllowed ? ROWS_BETWEEN_LOOKS : LOOP_ROWS_MAX + 1; // and a range
     }
 
+    boolean isOnLoop() {
+        return !mayWait;
+    }
+
+    /// Doubles an event loop's budget if that completes the page: two thread switches cost more than those rows.
+    void allowToFinish(int rowsWanted) {
+        if (!mayWait && rowsWanted > LOOP_ROWS_MAX && rowsWanted <= 2 * LOOP_ROWS_MAX) {
+            left += LOOP_ROWS_MAX;
+        }
+    }
+
     /// Takes a row, or a range in which there may be none.
     ///
     /// @return false if it is too much for here

@@ -78,6 +78,21 @@ final class ReadGuard {
                 limits.localBytesFail());
     }
 
+    /// The warnings and counts of the commands before the current one.
+    record Saved(List<UserText> warnings, int rows, int tombstones, long allRows, long bytes) {}
+
+    Saved save() {
+        return new Saved(List.copyOf(warnings), rows, tombstones, allRows, bytes);
+    }
+
+    void restore(Saved saved) {
+        warnings.addAll(saved.warnings);
+        rows = saved.rows;
+        tombstones = saved.tombstones;
+        allRows = saved.allRows;
+        bytes = saved.bytes;
+    }
+
     /// Adds a warning that is sent and logged if the read succeeds.
     void warn(String text) {
         warnings.add(new UserText(text, text));

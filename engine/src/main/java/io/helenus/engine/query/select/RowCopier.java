@@ -35,17 +35,23 @@ final class RowCopier {
         int wanted = Math.min(page.rowsFree(), budget.left());
         long lengthMax = page.lengthFree();
         int count = 0;
-        while (count < wanted) {
-            if (cursor.next() != RowCursor.Kind.ROW
-                    || !copyRow(copyPlan, cursor, statics, lengthMax)) {
-                reader.resumeAtCurrent();
-                break;
+        int length = page.length();
+        try {
+            while (count < wanted) {
+                if (cursor.next() != RowCursor.Kind.ROW
+                        || !copyRow(copyPlan, cursor, statics, lengthMax)) {
+                    reader.resumeAtCurrent();
+                    break;
+                }
+                count++;
+                length = page.length();
             }
-            count++;
-        }
-        if (count > 0) {
-            budget.take(count);
-            page.countAppended(count, keyIndex);
+        } finally { // after a cache miss, the read resumes behind the complete rows
+            page.rows().setLength(length);
+            if (count > 0) {
+                budget.take(count);
+                page.countAppended(count, keyIndex);
+            }
         }
         return count;
     }
@@ -66,7 +72,6 @@ final class RowCopier {
         }
         copyPlan.write(key, keyOffset, value, cells, statics, out);
         if (out.length() > lengthMax) {
-            out.setLength(start);
             return false;
         }
         cells.count(keyLength + valueLength);

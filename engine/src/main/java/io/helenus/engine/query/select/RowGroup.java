@@ -47,6 +47,23 @@ final class RowGroup {
         open = false;
     }
 
+    /// Takes over the group of another execution of the same plan, with the states of its aggregates.
+    void takeOver(RowGroup other) {
+        prefix.exchange(other.prefix);
+        common.exchange(other.common);
+        states = other.states;
+        open = other.open;
+        other.states = new Aggregate.State[0];
+        other.open = false;
+    }
+
+    /// Moves the group to an object that only [#takeOver] may use.
+    RowGroup detach() {
+        RowGroup detached = new RowGroup(evaluation);
+        detached.takeOver(this);
+        return detached;
+    }
+
     /// Whether it has rows, and may get more.
     boolean isOpen() {
         return open;

@@ -6,6 +6,8 @@ import io.helenus.engine.query.value.Evaluation;
 import io.helenus.engine.query.value.Slice;
 import io.helenus.engine.replication.read.PositionRange;
 import io.helenus.engine.replication.siblings.SiblingLimit;
+import io.helenus.engine.storage.selection.ElementSkipCursor;
+import io.helenus.engine.storage.selection.RowSelection;
 import io.helenus.engine.util.Preconditions;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowCursor;
@@ -21,6 +23,10 @@ final class RowScanner {
     /// Rows of the pages in which aggregates go through a table for clients that do not page.
     private static final int AGGREGATED_PAGE_ROWS = 10_000;
 
+    /// A seek costs about as much as stepping over so many elements.
+    private static final int ELEMENTS_BEFORE_SEEK = 4;
+
+    private final ElementSkipCursor skipping = new ElementSkipCursor(ELEMENTS_BEFORE_SEEK);
     private final Evaluation evaluation;
     private final RowReader reader;
     private final SelectValues values;
@@ -35,6 +41,7 @@ final class RowScanner {
     private @Nullable SelectPlan plan;
     private @Nullable Request request;
     private @Nullable SiblingCursor siblings; // over the open cursor, if the table has siblings
+    private @Nullable RowSelection selection; // null to read all elements
     private boolean hasWarnedOfSiblings;
     private int keyIndex;
     private int arenaMark;
@@ -56,7 +63,9 @@ final class RowScanner {
         copier = new RowCopier(reader, budget, page);
     }
 
-    void start(SelectPlan selectPlan, Request asked) {
+    /// @param selected null unless the cursors come from this node's storage
+    void start(SelectPlan selectPlan, Request asked, @Nullable RowSelection selected) {
+        selection = selected == null || selected.elementBounds() == null ? null : selected;
         plan = selectPlan;
         request = asked;
         keyIndex = 0;
@@ -76,6 +85,16 @@ final class RowScanner {
         plan = null;
         request = null;
         siblings = null;
+        selection = null;
+        skipping.release();
+    }
+
+    int aggregatedRows() {
+        return aggregatedRows;
+    }
+
+    void aggregatedRows(int count) {
+        aggregatedRows = count;
     }
 
     SelectPlan plan() {
@@ -126,8 +145,10 @@ final class RowScanner {
                                 reader.tally(),
                                 this::isWanted)
                         : null;
+        RowCursor selected =
+                selection == null ? cursor : skipping.open(cursor, selection, reversed);
         reader.open(
-                siblings == null ? cursor : siblings,
+                siblings == null ? selected : siblings,
                 reversed,
                 selectPlan.fetched().slotOfColumnId(),
                 selectPlan.fetched().slots(),

@@ -18,6 +18,7 @@ import io.helenus.engine.query.selector.FetchedColumns;
 import io.helenus.engine.query.selector.JsonObject;
 import io.helenus.engine.query.selector.Masks;
 import io.helenus.engine.query.selector.RowFunctions;
+import io.helenus.engine.query.selector.SelectedElements;
 import io.helenus.engine.query.selector.Selector;
 import io.helenus.engine.query.selector.SelectorBinder;
 import io.helenus.engine.query.term.ColumnSpec;
@@ -142,6 +143,8 @@ public final class SelectAnalyzer {
                 where,
                 fetched,
                 new SelectPlan.SelectedColumns(fetched.storedIds()),
+                new SelectedElements(fetched),
+                new SizeHistory(),
                 selectors,
                 copiesRows ? CopyPlan.of(selectors, fetched) : null,
                 selectorBinder.ofRequest(),

@@ -13,9 +13,12 @@ import io.helenus.engine.replication.read.ReadCommand;
 import io.helenus.engine.replication.read.RowAccess;
 import io.helenus.engine.replication.read.StaleVectors;
 import io.helenus.engine.replication.read.UndroppedRows;
+import io.helenus.engine.replication.replica.PartitionVersion;
 import io.helenus.engine.replication.replica.protocol.IndexNotBuiltException;
 import io.helenus.engine.replication.siblings.SiblingLimit;
 import io.helenus.engine.schema.ColumnKind;
+import io.helenus.engine.storage.ReadView;
+import io.helenus.engine.storage.selection.RowSelection;
 import io.helenus.engine.util.budget.Charge;
 import io.helenus.sstable.model.BlockNotCachedException;
 import io.helenus.sstable.model.ByteWriter;
@@ -31,8 +34,8 @@ import org.jspecify.annotations.Nullable;
 /// processes the resulting rows. All buffers are reused. [PartitionsRead] and [TokensRead] iterate over the rows; a
 /// single row by its full key is read here, on a fast path.
 ///
-/// If I/O is not allowed, it gives up after a limited number of rows, to free the event loop. The request is then
-/// restarted on a thread that may block.
+/// If I/O is not allowed, it stops after a limited number of rows, to free the event loop. Another execution then
+/// continues from a [SuspendedRead], or restarts, on a thread that may block.
 public final class SelectExecution {
     /// How many times as many of the nearest rows are looked at if those before were too few.
     private static final int NEAREST_GROWTH = 8;
@@ -142,13 +145,50 @@ public final class SelectExecution {
             // A replica that ended its response between two siblings would split a row over two
             // snapshots.
             long extra = selectPlan.table().keepsSiblings() ? SiblingLimit.MAX : 0;
-            command.expectRows((int) Math.min(Integer.MAX_VALUE, page.rowsWanted() + extra));
+            int wanted = page.rowsWanted();
+            if (selectPlan.where().partitions().isOneKey()) {
+                wanted = Math.min(wanted, rowsPerPartition(selectPlan));
+            }
+            command.expectRows((int) Math.min(Integer.MAX_VALUE, wanted + extra));
+            budget.allowToFinish(wanted);
         }
         if (selectPlan.nearest() != null) {
             nearestAsked = values.limit(selectPlan.limit());
             stale = commands.seekNearest(selectPlan, values.wantedVector(), nearestAsked);
         }
         return command;
+    }
+
+    /// How many live rows of a partition the result needs at most.
+    private int rowsPerPartition(SelectPlan selectPlan) {
+        WhereClause where = selectPlan.where();
+        if (selectPlan.distinct()) {
+            return 1;
+        }
+        boolean takesEveryRow =
+                !selectPlan.aggregates()
+                        && !selectPlan.sorted()
+                        && where.filters().isEmpty()
+                        && where.extended() == null
+                        && commands.positions() == null;
+        return takesEveryRow ? values.perPartitionLimit() : Integer.MAX_VALUE;
+    }
+
+    /// Lets the command of [#begin] seek past the elements and rows that the result does not need.
+    public void skipUnselected() {
+        SelectPlan selectPlan = Objects.requireNonNull(plan);
+        if (selectPlan.simpleRow()) {
+            return;
+        }
+        // For one partition the command's row limit suffices, and its responses can be used for
+        // read repair.
+        int limit = rowsPerPartition(selectPlan);
+        boolean limitsRows =
+                limit != Integer.MAX_VALUE
+                        && !selectPlan.where().partitions().isOneKey()
+                        && !commands.command().isNarrowed();
+        commands.command()
+                .select(selectPlan.elements().bind(workspace.evaluation, limitsRows ? limit : 0));
     }
 
     private void guard(SelectPlan selectPlan, Request asked, GuardrailCheck check) {
@@ -189,17 +229,66 @@ public final class SelectExecution {
     /// @param stored the rows of the command
     /// @return false if more has to be looked at than may be here: nothing was written then
     public boolean execute(RowAccess stored, ByteWriter body) {
+        return execute(stored, null, null, body);
+    }
+
+    /// As [#execute], for rows that come directly from a view of this node's storage.
+    ///
+    /// @param suspended an earlier attempt, which is continued if its partition has not changed
+    /// @throws io.helenus.engine.storage.selection.UnknownLivenessException after [#skipUnselected]
+    public boolean executeLocal(
+            RowAccess stored, ReadView view, @Nullable SuspendedRead suspended, ByteWriter body) {
+        PartitionsRead.Position from = null;
+        if (suspended != null && suspended.canResume(Objects.requireNonNull(plan), view)) {
+            page.restore(suspended.page);
+            guard.restore(suspended.guard);
+            from = suspended.position;
+        }
+        return execute(stored, commands.command().selection(), from, body);
+    }
+
+    /// Saves the progress after [#executeLocal] has used up its budget or missed the cache. Its view is still open.
+    ///
+    /// @return null if the read has to restart
+    public @Nullable SuspendedRead suspend(ReadView view) {
+        SelectPlan selectPlan = Objects.requireNonNull(plan);
+        ReadCommand command = commands.command();
+        if (command.kind() != ReadCommand.Kind.PARTITIONS
+                || command.isNarrowed()
+                || rows.partition().length() == 0
+                || selectPlan.sorted()
+                || selectPlan.table().keepsSiblings()
+                || page.length() > SuspendedRead.PAGE_BYTES_MAX
+                || selectPlan.aggregates() && guard.bytes() > SuspendedRead.PAGE_BYTES_MAX) {
+            return null;
+        }
+        PartitionsRead.Position position = partitions.position(selectPlan.reversed());
+        return position == null
+                ? null
+                : new SuspendedRead(
+                        selectPlan,
+                        new PartitionVersion(view, rows.partition().toArray()),
+                        position,
+                        page.save(),
+                        guard.save());
+    }
+
+    private boolean execute(
+            RowAccess stored,
+            @Nullable RowSelection selection,
+            PartitionsRead.@Nullable Position from,
+            ByteWriter body) {
         SelectPlan selectPlan = plan;
         Request asked = request;
         if (selectPlan == null || asked == null) {
             throw new IllegalStateException("Nothing has begun");
         }
         RowAccess access = UndroppedRows.of(stored, selectPlan.table().droppedCells());
-        rows.start(selectPlan, asked);
+        rows.start(selectPlan, asked, selection);
         try {
             if (selectPlan.simpleRow()) {
                 readRow(selectPlan, asked, access);
-            } else if (!readRows(selectPlan, asked, access)) {
+            } else if (!readRows(selectPlan, asked, access, from)) {
                 return false;
             }
         } catch (ReadLimitException e) {
@@ -238,11 +327,15 @@ public final class SelectExecution {
         guard.endCommand(selectPlan, asked, rowKey);
     }
 
-    private boolean readRows(SelectPlan selectPlan, Request asked, RowAccess access) {
+    private boolean readRows(
+            SelectPlan selectPlan,
+            Request asked,
+            RowAccess access,
+            PartitionsRead.@Nullable Position from) {
         while (!commands.isEmpty()) {
             boolean complete =
                     selectPlan.where().partitions().isKeys()
-                            ? partitions.run(selectPlan, asked, commands, values, access)
+                            ? partitions.run(selectPlan, asked, commands, values, access, from)
                             : tokens.run(selectPlan, commands.positions(), values, access);
             if (!complete) {
                 return false;

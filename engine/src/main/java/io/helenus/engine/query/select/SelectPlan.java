@@ -1,16 +1,18 @@
 package io.helenus.engine.query.select;
 
+import io.helenus.engine.query.Request;
 import io.helenus.engine.query.plan.WhereClause;
 import io.helenus.engine.query.result.ResultMetadata;
 import io.helenus.engine.query.selector.Aggregate;
 import io.helenus.engine.query.selector.FetchedColumns;
+import io.helenus.engine.query.selector.SelectedElements;
 import io.helenus.engine.query.selector.Selector;
 import io.helenus.engine.query.term.ValueTerm;
 import io.helenus.engine.schema.TableSchema;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The plan of a SELECT: what it reads and returns. Immutable.
+/// The plan of a SELECT: what it reads and returns. Immutable, except for its [SizeHistory].
 ///
 /// @param copyPlan null unless every live row is returned, in the order of reading, as a list of its columns
 /// @param ofRequest the selectors that evaluate the request's values before the read
@@ -30,6 +32,8 @@ public record SelectPlan(
         WhereClause where,
         FetchedColumns fetched,
         SelectedColumns wanted,
+        SelectedElements elements,
+        SizeHistory history,
         List<Selector> selectors,
         @Nullable CopyPlan copyPlan,
         List<Selector> ofRequest,
@@ -63,6 +67,8 @@ public record SelectPlan(
                 where,
                 fetched,
                 wanted,
+                elements,
+                history,
                 selectors,
                 copyPlan,
                 ofRequest,
@@ -138,8 +144,21 @@ public record SelectPlan(
         }
     }
 
-    /// Whether an event loop may try it: it reads partitions by their keys, and returns rows as they come.
-    public boolean mayRunOnLoop() {
+    /// Whether an event loop should try a request. Later pages and token ranges are usually parts of a full scan, whose
+    /// blocks an event loop would load into the cache.
+    public boolean startsOnLoop(Request request) {
+        if (isPlainRead()) {
+            return true;
+        }
+        boolean isPartOfScan =
+                !where.partitions().isKeys()
+                        && !where.usesIndexes()
+                        && (request.pagingState != null || where.partitions().hasTokenBounds());
+        return history.predictsSmall() && nearest == null && !isPartOfScan;
+    }
+
+    /// Whether it reads partitions by their keys, and returns rows as they come.
+    public boolean isPlainRead() {
         return where.partitions().isKeys()
                 && !where.needsFiltering()
                 && !where.usesIndexes()

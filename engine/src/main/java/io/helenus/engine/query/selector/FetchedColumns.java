@@ -26,6 +26,11 @@ public final class FetchedColumns {
     private final List<ColumnSchema> columns = new ArrayList<>();
     private final int[] indexOfColumnId;
     private final BitSet unneeded = new BitSet();
+    private final List<SelectedElements.Part> parts = new ArrayList<>();
+
+    /// By column id, the uses that need the whole value.
+    private final int[] wholeUses;
+
     private int[] slotOfColumnId;
     private int slots;
     private boolean statics;
@@ -33,9 +38,10 @@ public final class FetchedColumns {
     public FetchedColumns(TableSchema table, HiddenCells hidden) {
         this.table = table;
         this.hidden = hidden;
-        Charge.memory(2L * Integer.BYTES * table.nextColumnId(), PLAN);
+        Charge.memory(3L * Integer.BYTES * table.nextColumnId(), PLAN);
         indexOfColumnId = new int[table.nextColumnId()];
         Arrays.fill(indexOfColumnId, -1);
+        wholeUses = new int[table.nextColumnId()];
         slotOfColumnId = new int[table.nextColumnId()];
         for (int id = 0; id < slotOfColumnId.length; id++) {
             slotOfColumnId[id] =
@@ -52,6 +58,7 @@ public final class FetchedColumns {
 
     /// Index of the column, which is added if it is new.
     public int add(ColumnSchema column) {
+        wholeUses[column.id()]++;
         if (has(column)) {
             return indexOfColumnId[column.id()];
         }
@@ -64,6 +71,20 @@ public final class FetchedColumns {
             statics |= column.kind() == ColumnKind.STATIC;
         }
         return columns.size() - 1;
+    }
+
+    /// Restricts one use of a column, which has been added, to some of its elements.
+    void restrict(SelectedElements.Part part) {
+        wholeUses[part.column().id()]--;
+        parts.add(part);
+    }
+
+    List<SelectedElements.Part> parts() {
+        return parts;
+    }
+
+    boolean needsWhole(ColumnSchema column) {
+        return wholeUses[column.id()] > 0;
     }
 
     public TableSchema table() {

@@ -21,11 +21,13 @@ import org.jspecify.annotations.Nullable;
 /// Binds field, element and slice selections in a select list, and their `WRITETIME` and `TTL`.
 final class PartBinder {
     private final TableSchema table;
+    private final FetchedColumns fetched;
     private final TermBinder terms;
     private final SelectorBinder selectors;
 
-    PartBinder(TableSchema table, TermBinder terms, SelectorBinder selectors) {
-        this.table = table;
+    PartBinder(FetchedColumns fetched, TermBinder terms, SelectorBinder selectors) {
+        this.fetched = fetched;
+        table = fetched.table();
         this.terms = terms;
         this.selectors = selectors;
     }
@@ -90,6 +92,7 @@ final class PartBinder {
         }
         requireCollection(of.type(), "element", "is of type", name);
         ValueTerm key = terms.bind(element.key(), receiver(of.type(), name));
+        restrict(element.of(), of, key, key);
         return selectors.noted(new PartOfValue.Element(of, key, name), key);
     }
 
@@ -100,8 +103,21 @@ final class PartBinder {
         ColumnSpec receiver = receiver(of.type(), name);
         ValueTerm from = end(slice.from(), receiver);
         ValueTerm to = end(slice.to(), receiver);
+        restrict(slice.of(), of, from, to);
         boolean isToKnown = to == null || to instanceof ValueTerm.Constant;
         return selectors.noted(new PartOfValue.Range(of, from, to, name), isToKnown ? from : to);
+    }
+
+    /// Lets the read skip the other elements of an unmasked column. A computed key may differ from row to row.
+    private void restrict(
+            Term term, Selector of, @Nullable ValueTerm from, @Nullable ValueTerm to) {
+        if (term instanceof Term.Column
+                && of instanceof Selector.Column column
+                && of.type().isMultiCell()
+                && !(from instanceof ValueTerm.Computed)
+                && !(to instanceof ValueTerm.Computed)) {
+            fetched.restrict(new SelectedElements.Part(fetched.get(column.index()), from, to));
+        }
     }
 
     private @Nullable ValueTerm end(@Nullable Term end, ColumnSpec receiver) {

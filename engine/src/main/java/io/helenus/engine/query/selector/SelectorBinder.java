@@ -74,7 +74,7 @@ public final class SelectorBinder {
         this.table = table;
         this.binder = binder;
         this.fetched = fetched;
-        parts = new PartBinder(table, binder, this);
+        parts = new PartBinder(fetched, binder, this);
         this.types = new SelectTypes(binder.types(), binder.functions(), this);
         aggregateBinder = new AggregateBinder(this, types);
     }

@@ -1,6 +1,7 @@
 package io.helenus.engine.replication.read;
 
 import io.helenus.engine.coordinator.ConsistencyLevel;
+import io.helenus.engine.replication.request.BlockingWaiter;
 import io.helenus.engine.replication.request.ReplicaClient;
 import io.helenus.engine.replication.request.ResponseWaiter;
 import io.helenus.sstable.model.BlockNotCachedException;
@@ -9,16 +10,20 @@ import org.jspecify.annotations.Nullable;
 
 /// A replicated read that no thread waits for: the request runs again when the replicas have responded.
 ///
-/// That completes most reads. If the replicas disagree or have more data, the read throws and restarts on a virtual
-/// thread.
+/// That completes most reads. Otherwise the read moves to a virtual thread. It keeps the responses if they are
+/// identical, and restarts if they are not.
 ///
 /// Responses arrive on any thread. Afterwards one thread at a time reads the rows.
 public final class AsyncRead implements ResponseWaiter {
+    private final ReplicaClient calls;
+    private final ConsistencyLevel level;
     private final ReadCommand command;
     private final ReplicaReadMerger rows;
     private @Nullable Runnable next; // guarded by this
 
     private AsyncRead(ReplicaClient calls, ReadCommand command, ConsistencyLevel level) {
+        this.calls = calls;
+        this.level = level;
         this.command = command;
         rows = new ReplicaReadMerger(calls, command, level, this);
     }
@@ -26,7 +31,7 @@ public final class AsyncRead implements ResponseWaiter {
     /// @return null if one question would not do
     static @Nullable AsyncRead ask(
             ReplicaClient calls, ReadCommand command, ConsistencyLevel level) {
-        if (command.kind() == ReadCommand.Kind.SCAN) {
+        if (command.kind() == ReadCommand.Kind.SCAN && command.isNarrowed()) {
             return null;
         }
         AsyncRead asked = new AsyncRead(calls, command.copy(), level);
@@ -70,6 +75,22 @@ public final class AsyncRead implements ResponseWaiter {
         if (!done.getAsBoolean()) {
             throw BlockNotCachedException.INSTANCE;
         }
+    }
+
+    /// Whether [#resume] can use the responses.
+    public boolean isResumable() {
+        return rows.hasIdenticalResponses();
+    }
+
+    /// Continues with the responses on a thread that may wait for further ones.
+    ///
+    /// @return null if the command has changed
+    public @Nullable RowAccess resume(ReadCommand again) {
+        return command.readsTheSameAs(again)
+                ? new ReplicaReadMerger(calls, command, level, new BlockingWaiter())
+                        .continuing(rows)
+                        .charged()
+                : null;
     }
 
     /// @param again what is read now: the schema may have changed since it was asked for

@@ -18,12 +18,12 @@ record MirroredRead(LatencySample sample) implements ReplicaReader.Requester {
         if (sample == null) {
             return;
         }
-        ReadRequest copy = calls.canProject(node) ? read : read.omitting(null);
+        ReadRequest copy = calls.adapt(read, node);
         if (node.isSelf()) {
             calls.readHere(copy, new MirroredRead(sample));
         } else {
             ResponseHandler handler = ResponseHandler.of(_ -> sample.completed(), sample::failed);
-            calls.read(node, copy, copy.encode(), calls.timeoutNanos(copy), handler);
+            calls.read(node, copy, calls.timeoutNanos(copy), handler);
         }
     }
 

@@ -1,7 +1,9 @@
 package io.helenus.engine.replication.read;
 
 import io.helenus.engine.cluster.placement.ReplicatedTable;
+import io.helenus.engine.replication.replica.protocol.KeyRange;
 import io.helenus.engine.storage.index.format.IndexSearch;
+import io.helenus.engine.storage.selection.RowSelection;
 import io.helenus.engine.util.Preconditions;
 import io.helenus.gossip.ring.Murmur3Token;
 import io.helenus.sstable.model.ByteWriter;
@@ -30,21 +32,20 @@ public final class ReadCommand {
     /// That another node sends at a time, if nothing else is said.
     private static final int ROWS_MAX = 10_000;
 
-    /// After all keys: a token of all ones, and the longest partition key of ones.
-    public static final byte[] RING_END = ringEnd();
-
     private final ByteWriter key = new ByteWriter(256);
-    private final ByteWriter endKey = new ByteWriter(256);
+    private byte[] endKey = KeyRange.RING_END;
     private @Nullable ReplicatedTable table;
     private int @Nullable [] columns;
     private @Nullable BitSet unneeded;
+    private @Nullable RowSelection selection;
     private Kind kind = Kind.ROW;
     private boolean reversed;
     private int expiredSecondsKept;
     private @Nullable List<byte[]> partitionKeys; // null if `key` is the prefix of the only one
     private int prefixOf; // the partition whose prefix is in `key`
     private List<PositionRange> positions = List.of();
-    private @Nullable List<PositionRange> positionsOfFirst;
+    private @Nullable List<PositionRange> resumedPositions;
+    private int resumedPartition;
     private @Nullable List<List<PositionRange>> positionsOfEach; // null if all have `positions`
     private @Nullable SearchUnion union; // null if the searches are intersected
     private int rowsMax;
@@ -52,23 +53,18 @@ public final class ReadCommand {
     private @Nullable IndexSearch nearest;
     private @Nullable StaleVectors stale; // of `nearest`
 
-    private static byte[] ringEnd() {
-        byte[] end = new byte[RowKeys.PARTITION_KEY_OFFSET + RowKeys.PARTITION_KEY_BYTES_MAX + 1];
-        Arrays.fill(end, (byte) 0xff);
-        return end;
-    }
-
     private void start(Kind what, ReplicatedTable ofTable, int @Nullable [] wantedColumns) {
         kind = what;
         table = ofTable;
         columns = wantedColumns;
         unneeded = null;
+        selection = null;
         reversed = false;
         expiredSecondsKept = 0;
         partitionKeys = null;
         prefixOf = 0;
         positions = List.of();
-        positionsOfFirst = null;
+        resumedPositions = null;
         positionsOfEach = null;
         union = null;
         rowsMax = ROWS_MAX;
@@ -76,7 +72,6 @@ public final class ReadCommand {
         nearest = null;
         stale = null;
         key.clear();
-        endKey.clear();
     }
 
     /// Says how many rows will do, most likely: another node sends no more at a time.
@@ -102,6 +97,17 @@ public final class ReadCommand {
 
     @Nullable BitSet unneeded() {
         return unneeded;
+    }
+
+    /// Lets the read seek past unselected elements and rows.
+    ///
+    /// @param selected null for everything
+    public void select(@Nullable RowSelection selected) {
+        selection = selected;
+    }
+
+    public @Nullable RowSelection selection() {
+        return selection;
     }
 
     /// Rows are of no interest that one of these does not mean: they may be left out.
@@ -206,14 +212,20 @@ public final class ReadCommand {
     ///
     /// @param position where to go on, or, backwards, before which
     public void resumeAt(byte[] position) {
+        resumeAt(0, position);
+    }
+
+    /// The same for any partition of a local read, which must not read the earlier ones.
+    public void resumeAt(int partition, byte[] position) {
         List<PositionRange> left = new ArrayList<>(positions.size());
-        for (PositionRange range : positions) {
+        for (PositionRange range : positions(partition)) {
             PositionRange rest = range.from(position, reversed);
             if (rest != null) {
                 left.add(rest);
             }
         }
-        positionsOfFirst = left;
+        resumedPositions = left;
+        resumedPartition = partition;
     }
 
     /// Reads all rows of a range of tokens.
@@ -227,12 +239,7 @@ public final class ReadCommand {
             long lastToken) {
         start(Kind.SCAN, ofTable, wantedColumns);
         key.writeLong(firstToken ^ Long.MIN_VALUE);
-        long end = (lastToken ^ Long.MIN_VALUE) + 1;
-        if (end == 0) {
-            endKey.writeBytes(RING_END);
-        } else {
-            endKey.writeLong(end);
-        }
+        endKey = lastToken == Long.MAX_VALUE ? KeyRange.RING_END : RowKeys.afterToken(lastToken);
         return key;
     }
 
@@ -257,7 +264,8 @@ public final class ReadCommand {
         return key;
     }
 
-    ByteWriter endKey() {
+    /// The key before which a scan ends. Must not be modified.
+    byte[] endKey() {
         return endKey;
     }
 
@@ -290,11 +298,12 @@ public final class ReadCommand {
 
     /// The positions that are read of a partition, in order.
     public List<PositionRange> positions(int partition) {
-        if (partition > 0 && positionsOfEach != null) {
-            return positionsOfEach.get(partition);
+        if (resumedPositions != null && partition == resumedPartition) {
+            return resumedPositions;
         }
-        List<PositionRange> ofFirst = positionsOfFirst;
-        return partition == 0 && ofFirst != null ? ofFirst : positions;
+        return partition > 0 && positionsOfEach != null
+                ? positionsOfEach.get(partition)
+                : positions;
     }
 
     /// For as long as somebody needs it.
@@ -307,7 +316,7 @@ public final class ReadCommand {
         copy.partitionKeys = partitionKeys;
         copy.prefixOf = prefixOf;
         copy.positions = positions;
-        copy.positionsOfFirst = positionsOfFirst;
+        copy.resumedPositions = resumedPositions;
         copy.positionsOfEach = positionsOfEach;
         copy.union = union;
         copy.rowsMax = rowsMax;
@@ -315,7 +324,9 @@ public final class ReadCommand {
         copy.nearest = nearest;
         copy.stale = stale;
         copy.key.writeBytes(key.array(), 0, key.length());
-        copy.endKey.writeBytes(endKey.array(), 0, endKey.length());
+        copy.endKey = endKey;
+        copy.selection = selection;
+        copy.resumedPartition = resumedPartition;
         return copy;
     }
 
@@ -324,6 +335,8 @@ public final class ReadCommand {
         if (kind != other.kind
                 || !table().isAskedAs(other.table())
                 || !Objects.equals(unneeded, other.unneeded)
+                || selection != null && !selection.covers(other.selection)
+                || kind == Kind.SCAN && !Arrays.equals(endKey, other.endKey)
                 || partitions() != other.partitions()) {
             return false;
         }
@@ -353,7 +366,7 @@ public final class ReadCommand {
         table = null;
         partitionKeys = null;
         positions = List.of();
-        positionsOfFirst = null;
+        resumedPositions = null;
         positionsOfEach = null;
         union = null;
         searches = List.of();

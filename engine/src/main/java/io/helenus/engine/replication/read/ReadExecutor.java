@@ -315,15 +315,12 @@ public final class ReadExecutor implements AutoCloseable {
         public RowCursor scan() {
             ReadCommand wanted = command();
             if (wanted.isNarrowed()) {
-                ByteWriter to = wanted.endKey();
                 return narrowed(
-                        wanted.key().toArray(),
-                        to.length() == ReadCommand.RING_END.length
-                                ? ReadCommand.RING_END
-                                : to.toArray(),
-                        wanted.table().hasStatic());
+                        wanted.key().toArray(), wanted.endKey(), wanted.table().hasStatic());
             }
-            return cursor(command().key(), command().endKey(), false);
+            ByteWriter from = wanted.key();
+            byte[] to = wanted.endKey();
+            return view().cursor(from.array(), 0, from.length(), to, 0, to.length, false, mode);
         }
 
         private RowCursor narrowed(byte[] from, byte[] to, boolean withStatics) {

@@ -47,6 +47,15 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
             from = List.copyOf(from);
         }
 
+        /// Whether all responses have the same bytes for a range, so that any of them equals their merge.
+        boolean isIdentical(int section) {
+            boolean isSame = true;
+            for (int i = 1; isSame && i < answers.size(); i++) {
+                isSame = answers.getFirst().isSame(answers.get(i), section);
+            }
+            return isSame;
+        }
+
         /// If an answer to a range ends at a key within a row, how many bytes of it are the key of the row; else 0.
         int rowBytesAt(int section, byte[] key) {
             for (ReadResponse answer : answers) {
@@ -66,7 +75,7 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
     private final ConsistencyLevel level;
     private final int required;
     private final ResponseWaiter waiting;
-    private final ByteBuffer payload;
+
     private final long timeoutNanos;
     private final long retryNanos;
     private final long begunNanos;
@@ -101,7 +110,7 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
         this.level = level;
         this.waiting = waiting;
         required = keyspace.required(level);
-        payload = question.encode();
+
         RequestDeadline deadline = RequestDeadline.current();
         timeoutNanos = deadline == null ? calls.timeoutNanos(question) : deadline.requireTimeLeft();
         this.retryNanos = retryNanos;
@@ -198,8 +207,9 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
 
     /// For who asks another way.
     public byte[] question() {
+        ByteBuffer payload = question.encode();
         byte[] bytes = new byte[payload.remaining()];
-        payload.duplicate().get(bytes);
+        payload.get(bytes);
         return bytes;
     }
 
@@ -221,6 +231,10 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
 
     public synchronized boolean hasEnough() {
         return failures.isEmpty() && answers.size() >= required;
+    }
+
+    synchronized boolean hasIdenticalResponses() {
+        return hasEnough() && answers.stream().skip(1).allMatch(answers.getFirst()::isSame);
     }
 
     /// Asks one more, unless enough have answered.
@@ -358,27 +372,23 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
                         <= factor / 2;
     }
 
-    @SuppressWarnings("ReferenceEquality") // the encoded request is reused unless it was adapted
     private void ask(int index, long nowNanos) {
         ReplicaNode node = replicas.get(index);
         if (profile != null) {
             profile.onRequest(node);
         }
-        ReadRequest request = question;
+        ReadRequest request = calls.adapt(question, node);
         if (profile != null && calls.canProfile(node)) {
             request = request.asProfiled();
         }
-        if (request.unneeded() != null && !calls.canProject(node)) {
-            request = request.omitting(null);
-        }
+
         SentRequest handler = new SentRequest(index, nowNanos, request);
         handler.sample = isScan() ? null : slow.sample(node, RequestKind.READ, nowNanos);
         long left = timeoutNanos - (nowNanos - begunNanos);
         if (node.isSelf()) {
             calls.readHere(request, begunNanos + timeoutNanos, handler);
         } else {
-            ByteBuffer encoded = request == question ? payload : request.encode();
-            calls.read(node, request, encoded, left, handler);
+            calls.read(node, request, left, handler);
         }
     }
 

@@ -36,6 +36,8 @@ public final class ReplicaReadMerger implements RowAccess {
     /// @param indexes of the ranges that each round asks for
     private record Requests(List<ReadRound> rounds, List<List<Integer>> indexes) {}
 
+    private static final byte[] NO_ROW = {};
+
     private final ReadCommand command;
     private final ReplicaReads reads;
     private final KeyspaceReplicas keyspace;
@@ -44,9 +46,12 @@ public final class ReplicaReadMerger implements RowAccess {
     private final Map<Integer, Fetched> fetched = new HashMap<>(); // by range
     private final RangeReadAhead scanned;
     private int ahead;
-    private final ByteWriter row = new ByteWriter(0);
+    private byte[] rowArray = NO_ROW;
+    private int rowOffset;
+    private int rowLength;
     private @Nullable ReplicaIndexScan narrowed;
     private @Nullable Requests early;
+    private @Nullable Requests firstRequests; // of askForAll
     private boolean hasResumed;
 
     /// @param waiting who reads
@@ -76,7 +81,7 @@ public final class ReplicaReadMerger implements RowAccess {
             default -> {
                 ranges = new ArrayList<>();
                 sets = new ArrayList<>();
-                addSegments(command.key().toArray(), command.endKey().toArray());
+                addSegments(command.key().toArray(), command.endKey());
                 int here = (int) sets.stream().filter(ReplicaSet::hasSelf).count();
                 ahead = scanned.first(command.table().store(), here);
             }
@@ -144,7 +149,26 @@ public final class ReplicaReadMerger implements RowAccess {
             return false;
         }
         early = ask(0);
+        firstRequests = early;
         return true;
+    }
+
+    /// Whether the requests of [#askForAll] have succeeded with identical responses.
+    boolean hasIdenticalResponses() {
+        return firstRequests != null
+                && firstRequests.rounds().stream().allMatch(ReadRound::hasIdenticalResponses);
+    }
+
+    /// Starts with the responses to another merger's [#askForAll], unless the ring has changed since.
+    ReplicaReadMerger continuing(ReplicaReadMerger other) {
+        boolean isSame = sets.equals(other.sets);
+        for (int i = 0;
+                isSame && command.kind() == ReadCommand.Kind.SCAN && i < ranges.size();
+                i++) {
+            isSame = Arrays.equals(ranges.get(i).end, other.ranges.get(i).end);
+        }
+        early = isSame ? other.firstRequests : null;
+        return this;
     }
 
     private boolean isOneQuestion() {
@@ -155,6 +179,7 @@ public final class ReplicaReadMerger implements RowAccess {
     ///
     /// @return null if it is too much for that
     public @Nullable ReadRound unasked() {
+        reads.dropSelection(); // the request also goes to nodes whose version is unknown
         return isOneQuestion() ? reads.round(sets.getFirst(), ranges) : null;
     }
 
@@ -240,27 +265,27 @@ public final class ReplicaReadMerger implements RowAccess {
     public boolean row() {
         try (RowCursor cursor = new Cursor(0)) {
             boolean found = cursor.next() == RowCursor.Kind.ROW;
-            row.clear();
-            if (found) {
-                row.writeBytes(cursor.valueArray(), cursor.valueOffset(), cursor.valueLength());
-            }
+            // The array is a response or the buffer of a merge, and neither is reused.
+            rowArray = found ? cursor.valueArray() : NO_ROW;
+            rowOffset = found ? cursor.valueOffset() : 0;
+            rowLength = found ? cursor.valueLength() : 0;
             return found;
         }
     }
 
     @Override
     public byte[] rowArray() {
-        return row.array();
+        return rowArray;
     }
 
     @Override
     public int rowOffset() {
-        return 0;
+        return rowOffset;
     }
 
     @Override
     public int rowLength() {
-        return row.length();
+        return rowLength;
     }
 
     @Override
@@ -360,7 +385,7 @@ public final class ReplicaReadMerger implements RowAccess {
 
         private RowCursor merge(ReadRound.Result result, int section) {
             List<ReadResponse> answers = result.answers();
-            RowCursor[] sources = new RowCursor[answers.size()];
+            RowCursor[] sources = new RowCursor[result.isIdentical(section) ? 1 : answers.size()];
             restAt = null;
             for (int i = 0; i < sources.length; i++) {
                 sources[i] = answers.get(i).open(section, range.reversed);

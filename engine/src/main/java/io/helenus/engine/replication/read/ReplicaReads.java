@@ -10,10 +10,12 @@ import io.helenus.engine.replication.replica.protocol.KeyRange;
 import io.helenus.engine.replication.replica.protocol.ReadRequest;
 import io.helenus.engine.replication.request.ReplicaClient;
 import io.helenus.engine.replication.request.ResponseWaiter;
+import io.helenus.engine.storage.selection.RowSelection;
 import io.helenus.engine.util.budget.Charge;
 import io.helenus.sstable.model.BlockNotCachedException;
 import java.util.BitSet;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +47,7 @@ final class ReplicaReads implements ReplicaIndexScan.Rounds {
     private int bytesMax = RESPONSE_BYTES_MIN;
     private @Nullable ReadProfile profile;
     private @Nullable BitSet unneeded; // null once projected responses have differed
+    private @Nullable RowSelection selection; // likewise
 
     ReplicaReads(
             ReplicaClient calls,
@@ -66,6 +69,7 @@ final class ReplicaReads implements ReplicaIndexScan.Rounds {
                         ? Math.max(configured, SpeculativeRetryDelay.stalled(timeoutNanos))
                         : configured;
         unneeded = command.unneeded();
+        selection = command.selection();
         rowsMax = command.rowsMax();
     }
 
@@ -121,17 +125,27 @@ final class ReplicaReads implements ReplicaIndexScan.Rounds {
         int bytes = Math.min(bytesMax, calls.repairBytesMax());
         ReadRequest question =
                 new ReadRequest(command.table().id(), rowsMax, bytes, omitted, asked);
-        return round(replicas, mayProject(replicas) ? question.omitting(unneeded) : question);
+        if (unneeded != null && allLive(replicas, calls::canProject)) {
+            question = question.omitting(unneeded);
+        }
+        if (selection != null && allLive(replicas, calls::canSelect)) {
+            question = question.selecting(selection);
+        }
+        return round(replicas, question);
+    }
+
+    /// Requests all elements and rows from now on.
+    void dropSelection() {
+        selection = null;
     }
 
     /// The whole response of an older replica would differ from the projected ones, and cost a second round.
-    private boolean mayProject(ReplicaSet replicas) {
-        boolean may = unneeded != null;
-        for (int i = 0; may && i < replicas.size(); i++) {
-            ReplicaNode node = replicas.get(i);
-            may = !node.isUp() || calls.canProject(node);
+    private static boolean allLive(ReplicaSet replicas, Predicate<ReplicaNode> isCapable) {
+        boolean all = true;
+        for (int i = 0; all && i < replicas.size(); i++) {
+            all = !replicas.get(i).isUp() || isCapable.test(replicas.get(i));
         }
-        return may;
+        return all;
     }
 
     private ReadRound round(ReplicaSet replicas, ReadRequest request) {
@@ -188,6 +202,7 @@ final class ReplicaReads implements ReplicaIndexScan.Rounds {
             // Read repair needs the omitted values, and an omitted element may keep a row alive.
             // The row that one replica seems to miss may be deleted there by an omitted tombstone.
             unneeded = null;
+            selection = null;
             GracePeriod tombstones =
                     mayLackTombstones ? GracePeriod.ENDLESS : result.question().grace();
             ReadRound again = round(round.replicas(), result.question().ranges(), tombstones);

@@ -13,6 +13,7 @@ import io.helenus.engine.storage.ReadView;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.budget.Job;
+import io.helenus.engine.storage.selection.UnknownLivenessException;
 import io.helenus.engine.util.metrics.Counts;
 import io.helenus.engine.util.metrics.Measure;
 import io.helenus.engine.util.threads.ThreadStripes;
@@ -21,11 +22,9 @@ import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.model.BlockNotCachedException;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.MergeCursor;
-import io.helenus.sstable.model.Projection;
 import io.helenus.sstable.model.PurgingCursor;
 import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowKeys;
-import java.util.BitSet;
 import java.util.HashSet;
 import java.util.Queue;
 import java.util.Set;
@@ -65,9 +64,6 @@ public final class ReplicaReader {
 
     /// Less than the lowest limit that messages can have.
     private static final int ANSWER_BYTES_MAX = 16 << 20;
-
-    /// Omitted values are still read from storage, so they must end a response before its request times out.
-    private static final int OMITTED_BYTES_MAX = 64 << 20;
 
     private final StorageEngine storage;
     private final Executor readers;
@@ -135,6 +131,17 @@ public final class ReplicaReader {
 
     /// @return false if it takes a disk, or too long, and may not
     private boolean answer(ReadRequest question, boolean mayWait, ByteWriter out) {
+        ResponseProjection projection = new ResponseProjection(question);
+        try {
+            return answer(question, projection, mayWait, out);
+        } catch (UnknownLivenessException e) {
+            projection.stopSkippingInReverse();
+            return answer(question, projection, mayWait, out.clear());
+        }
+    }
+
+    private boolean answer(
+            ReadRequest question, ResponseProjection projection, boolean mayWait, ByteWriter out) {
         TableStore table = storage.table(question.table());
         if (table == null) {
             throw new UnknownTableException(question.table());
@@ -142,13 +149,10 @@ public final class ReplicaReader {
         Buffers buffers = takeBuffers(mayWait);
         Set<Long> generations = question.profiled() ? new HashSet<>() : null;
         buffers.context.collectGenerations(generations);
-        BitSet unneeded = question.unneeded();
-        Projection projection = unneeded == null ? null : new Projection(unneeded);
-        BooleanSupplier hasReadEnough =
-                () -> projection != null && projection.omittedBytes() > OMITTED_BYTES_MAX;
+        BooleanSupplier hasReadEnough = projection::hasReadEnough;
         try (ReadView view = table.read(buffers.context);
                 ReplicaSearches searches = ReplicaSearches.of(view, question, mayWait)) {
-            view.project(projection);
+            view.project(projection.values());
             view.readFor(question.grace().equals(GracePeriod.OF_SYNC) ? Job.REPAIR : null);
             for (KeyRange range : question.ranges()) {
                 int left = question.bytesMax() - out.length();
@@ -190,8 +194,8 @@ public final class ReplicaReader {
         if (generations != null) {
             SSTableTrailer.append(generations, out);
         }
-        if (projection != null) {
-            out.writeByte(projection.omittedBytes() > 0 ? 1 : 0);
+        if (question.unneeded() != null) {
+            out.writeByte(projection.hasOmissions() ? 1 : 0);
         }
         return true;
     }
@@ -220,7 +224,7 @@ public final class ReplicaReader {
             ReadView view,
             KeyRange range,
             GracePeriod grace,
-            @Nullable Projection projection,
+            ResponseProjection projection,
             boolean mayWait) {
         byte[] start = range.startOfRow();
         RowCursor all =
@@ -236,12 +240,7 @@ public final class ReplicaReader {
         if (range.rowBytes > 0) {
             all = restOfRow(all, range);
         }
-        if (projection != null) {
-            all =
-                    range.reversed
-                            ? projection.omitValues(all)
-                            : projection.omitValuesAndElements(all, grace.nowSeconds());
-        }
+        all = projection.apply(all, range);
         if (grace.isEndless()) {
             return all;
         }

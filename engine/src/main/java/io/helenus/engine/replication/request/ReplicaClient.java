@@ -209,18 +209,35 @@ public final class ReplicaClient {
         return node.isSelf() || messenger.versionOf(node.endpoint()) >= MessagingVersion.V5;
     }
 
-    /// Sends a read that is profiled or projected only if the replica [#canProfile] or [#canProject].
-    ///
-    /// @param payload the encoded request
+    /// Whether a replica can serve a read with a selection.
+    public boolean canSelect(ReplicaNode node) {
+        return node.isSelf() || messenger.versionOf(node.endpoint()) >= MessagingVersion.V9;
+    }
+
+    /// The read without the projection or selection that the replica cannot serve.
+    public ReadRequest adapt(ReadRequest read, ReplicaNode node) {
+        if (read.unneeded() == null || canSelect(node)) {
+            return read;
+        }
+        return read.omitting(canProject(node) ? read.unneeded() : null);
+    }
+
+    /// Sends a read that has been [adapted][#adapt], and is profiled only if the replica [#canProfile].
     public void read(
-            ReplicaNode from,
-            ReadRequest read,
-            ByteBuffer payload,
-            long timeoutNanos,
-            ResponseHandler handler) {
+            ReplicaNode from, ReadRequest read, long timeoutNanos, ResponseHandler handler) {
+        if (read.selection() != null || read.endsWithRing() && canSelect(from)) {
+            request(
+                    from.endpoint(),
+                    Verb.READ,
+                    MessagingVersion.V9,
+                    read.encode(true),
+                    timeoutNanos,
+                    handler);
+            return;
+        }
         int unprojected = read.profiled() ? MessagingVersion.V4 : MessagingVersion.OLDEST;
         int version = read.unneeded() == null ? unprojected : MessagingVersion.V5;
-        request(from.endpoint(), Verb.READ, version, payload, timeoutNanos, handler);
+        request(from.endpoint(), Verb.READ, version, read.encode(), timeoutNanos, handler);
     }
 
     /// Requests changes of a feed, which only a cluster of version 6 can have.

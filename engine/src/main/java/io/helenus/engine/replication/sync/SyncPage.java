@@ -92,7 +92,7 @@ final class SyncPage implements ResponseHandler {
             } else if (isDigest) {
                 calls.digest(node, question.encode(), this);
             } else {
-                calls.read(node, question, question.encode(), calls.timeoutNanos(question), this);
+                calls.read(node, question, calls.timeoutNanos(question), this);
             }
         }
         wakeup.await(this::isOver);

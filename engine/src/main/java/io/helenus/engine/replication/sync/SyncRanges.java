@@ -1,6 +1,5 @@
 package io.helenus.engine.replication.sync;
 
-import io.helenus.engine.replication.read.ReadCommand;
 import io.helenus.engine.replication.read.ReadRound;
 import io.helenus.engine.replication.replica.protocol.KeyRange;
 import io.helenus.engine.replication.replica.protocol.ReadResponse;
@@ -38,7 +37,7 @@ public final class SyncRanges {
     public static KeyRange keys(TokenRange range) {
         byte[] end =
                 range.right() == Long.MAX_VALUE
-                        ? ReadCommand.RING_END
+                        ? KeyRange.RING_END
                         : RowKeys.afterToken(range.right());
         return new KeyRange(RowKeys.afterToken(range.left()), end, false);
     }

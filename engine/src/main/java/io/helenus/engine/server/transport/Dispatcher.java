@@ -5,6 +5,7 @@ import io.helenus.engine.cluster.fairness.ServiceLevelScheduler;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.error.ErrorCode;
 import io.helenus.engine.query.BoundValues;
+import io.helenus.engine.query.ExecutionState;
 import io.helenus.engine.query.Request;
 import io.helenus.engine.query.RequestHandler;
 import io.helenus.engine.query.RequestHandler.BatchEntry;
@@ -401,6 +402,8 @@ final class Dispatcher {
                                 + ENTRY_BYTES * detached.customPayload().size());
         if (detached.asked != null) {
             loop.spare().holds(detached.asked.heldBytes() + loop.account.bytes());
+        } else {
+            loop.spare().holds(ExecutionState.progressBytes(detached));
         }
         DeferredRequest ticket = track(client);
         ticket.work(detached, work);

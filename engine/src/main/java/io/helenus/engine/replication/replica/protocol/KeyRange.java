@@ -7,6 +7,10 @@ import org.jspecify.annotations.Nullable;
 
 /// A half-open range of row keys, read in one direction. Its arrays must not be modified.
 public final class KeyRange {
+    /// After all keys: a token of all ones, and the longest partition key of ones. It has 64 KiB, so reads share it.
+    @SuppressWarnings("MutablePublicArray")
+    public static final byte[] RING_END = ringEnd();
+
     public final byte[] start;
     public final byte[] end;
     public final boolean reversed;
@@ -36,6 +40,16 @@ public final class KeyRange {
         this.reversed = reversed;
         this.search = search;
         this.rowBytes = rowBytes;
+    }
+
+    private static byte[] ringEnd() {
+        byte[] end = new byte[RowKeys.PARTITION_KEY_OFFSET + RowKeys.PARTITION_KEY_BYTES_MAX + 1];
+        Arrays.fill(end, (byte) 0xff);
+        return end;
+    }
+
+    boolean endsWithRing() {
+        return Arrays.equals(end, RING_END);
     }
 
     /// What is left behind a key in the direction of reading: from the key on or, in reverse, before it.

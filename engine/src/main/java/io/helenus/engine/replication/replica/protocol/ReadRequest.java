@@ -1,11 +1,13 @@
 package io.helenus.engine.replication.replica.protocol;
 
 import io.helenus.engine.storage.index.format.IndexSearch;
+import io.helenus.engine.storage.selection.RowSelection;
 import io.helenus.engine.util.binary.Binary;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowKeys;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.UUID;
@@ -36,7 +38,17 @@ import org.jspecify.annotations.Nullable;
 /// |              |             | the other one, then u32 how many, u64 seconds since 1970         |
 ///
 /// From internode version 4, the top bit of `rows` marks a request as profiled. From version 5, the top bit of
-/// `bytes` marks it as projected.
+/// `bytes` marks it as projected. From version 9, the flag `0x10` in `direction` replaces `end` by the end of the ring,
+/// and a projected request may have a [RowSelection] before its ranges:
+///
+/// | field    | type        | meaning                                                    |
+/// |----------|-------------|------------------------------------------------------------|
+/// | marker   | u8          | `0x20`                                                     |
+/// | now      | i64         | seconds since 1970                                         |
+/// | rows     | u32         | per partition; 0 for all                                   |
+/// | count    | i32         | of the element bounds, which is even; -1 for all elements  |
+/// | bounds   | varint n, n | each: u16 column id and an optional path, ascending        |
+/// | liveness | varint n, n | the columns that keep a row alive, in the form of unneeded |
 ///
 /// @param profiled whether the response is to end with an [SSTableTrailer]
 /// @param unneeded ids of the columns whose content the response may omit; null if the request is not projected
@@ -47,12 +59,15 @@ public record ReadRequest(
         GracePeriod grace,
         List<KeyRange> ranges,
         boolean profiled,
-        @Nullable BitSet unneeded) {
+        @Nullable BitSet unneeded,
+        @Nullable RowSelection selection) {
     private static final int PROJECTED = Integer.MIN_VALUE;
     private static final int PROFILED = Integer.MIN_VALUE;
     private static final int DESCENDING = 1;
     private static final int PLACES = 2;
     private static final int WITHIN_ROW = 3;
+    private static final int TO_RING_END = 0x10;
+    private static final int SELECTION = 0x20;
     private static final IndexSearch.Kind[] KINDS = IndexSearch.Kind.values();
     private static final int HEADER_BYTES = 2 * Long.BYTES + 4 * Integer.BYTES;
 
@@ -62,19 +77,37 @@ public record ReadRequest(
 
     public ReadRequest(
             UUID table, int rowsMax, int bytesMax, GracePeriod grace, List<KeyRange> ranges) {
-        this(table, rowsMax, bytesMax, grace, ranges, false, null);
+        this(table, rowsMax, bytesMax, grace, ranges, false, null, null);
     }
 
     public ReadRequest asProfiled() {
-        return new ReadRequest(table, rowsMax, bytesMax, grace, ranges, true, unneeded);
+        return new ReadRequest(table, rowsMax, bytesMax, grace, ranges, true, unneeded, selection);
     }
 
+    /// A request without a selection.
+    ///
     /// @param columns see [#unneeded]; must not be modified
     public ReadRequest omitting(@Nullable BitSet columns) {
-        return new ReadRequest(table, rowsMax, bytesMax, grace, ranges, profiled, columns);
+        return new ReadRequest(table, rowsMax, bytesMax, grace, ranges, profiled, columns, null);
+    }
+
+    /// A projected request with a selection, which needs internode version 9.
+    public ReadRequest selecting(RowSelection selected) {
+        BitSet columns = unneeded == null ? new BitSet(0) : unneeded;
+        return new ReadRequest(
+                table, rowsMax, bytesMax, grace, ranges, profiled, columns, selected);
+    }
+
+    public boolean endsWithRing() {
+        return !ranges.isEmpty() && ranges.getLast().endsWithRing();
     }
 
     public ByteBuffer encode() {
+        return encode(false);
+    }
+
+    /// @param omitsRingEnd needs internode version 9
+    public ByteBuffer encode(boolean omitsRingEnd) {
         ByteWriter out = new ByteWriter(128);
         Binary.writeUuid(out, table);
         out.writeInt(profiled ? rowsMax | PROFILED : rowsMax);
@@ -84,11 +117,17 @@ public record ReadRequest(
             byte[] bits = unneeded.toByteArray();
             out.writeVarint(bits.length).writeBytes(bits);
         }
+        if (selection != null) {
+            write(selection, out);
+        }
         for (KeyRange range : ranges) {
             IndexSearch search = range.search;
-            out.writeByte(direction(range));
+            boolean omitsEnd = omitsRingEnd && range.endsWithRing();
+            out.writeByte(direction(range) | (omitsEnd ? TO_RING_END : 0));
             out.writeVarint(range.start.length).writeBytes(range.start);
-            out.writeVarint(range.end.length).writeBytes(range.end);
+            if (!omitsEnd) {
+                out.writeVarint(range.end.length).writeBytes(range.end);
+            }
             if (range.rowBytes > 0) {
                 out.writeInt(range.rowBytes);
             }
@@ -99,6 +138,41 @@ public record ReadRequest(
             }
         }
         return ByteBuffer.wrap(out.array(), 0, out.length());
+    }
+
+    private static void write(RowSelection selection, ByteWriter out) {
+        out.writeByte(SELECTION)
+                .writeLong(selection.nowSeconds())
+                .writeInt(selection.rowsPerPartition());
+        List<byte[]> bounds = selection.elementBounds();
+        out.writeInt(bounds == null ? -1 : bounds.size());
+        for (int i = 0; bounds != null && i < bounds.size(); i++) {
+            out.writeVarint(bounds.get(i).length).writeBytes(bounds.get(i));
+        }
+        byte[] bits = selection.livenessColumns().toByteArray();
+        out.writeVarint(bits.length).writeBytes(bits);
+    }
+
+    private static @Nullable RowSelection readSelection(ByteBuffer in) {
+        if (!in.hasRemaining() || in.get(in.position()) != SELECTION) {
+            return null;
+        }
+        if (in.remaining() <= Long.BYTES + 2 * Integer.BYTES) {
+            throw new ReplicaFormatException("Read request is truncated in its selection");
+        }
+        long now = in.position(in.position() + 1).getLong();
+        int rows = in.getInt();
+        int count = in.getInt();
+        boolean isValid = rows >= 0 && (count == -1 || count >= 0 && count % 2 == 0);
+        List<byte[]> bounds = new ArrayList<>();
+        for (int i = 0; isValid && i < count; i++) {
+            bounds.add(bytes(in));
+            isValid = i == 0 || Arrays.compareUnsigned(bounds.get(i - 1), bounds.get(i)) < 0;
+        }
+        if (!isValid) {
+            throw new ReplicaFormatException("Read request has an invalid selection");
+        }
+        return new RowSelection(count < 0 ? null : bounds, rows, BitSet.valueOf(bytes(in)), now);
     }
 
     private static int direction(KeyRange range) {
@@ -123,11 +197,13 @@ public record ReadRequest(
         int bytesMax = in.getInt();
         GracePeriod grace = new GracePeriod(Integer.toUnsignedLong(in.getInt()), in.getInt());
         BitSet unneeded = (bytesMax & PROJECTED) == 0 ? null : BitSet.valueOf(bytes(in));
+        RowSelection selection = unneeded == null ? null : readSelection(in);
         List<KeyRange> ranges = new ArrayList<>();
         while (in.hasRemaining()) {
-            int direction = in.get();
+            int flags = in.get();
+            int direction = flags & ~TO_RING_END;
             byte[] start = bytes(in);
-            byte[] end = bytes(in);
+            byte[] end = flags == direction ? bytes(in) : KeyRange.RING_END;
             IndexSearch search = direction == PLACES ? search(in) : null;
             int rowBytes = direction == WITHIN_ROW ? rowBytes(in, start) : 0;
             ranges.add(new KeyRange(start, end, direction == DESCENDING, search, rowBytes));
@@ -139,7 +215,8 @@ public record ReadRequest(
                 grace,
                 ranges,
                 (rows & PROFILED) != 0,
-                unneeded);
+                unneeded,
+                selection);
     }
 
     private static int rowBytes(ByteBuffer in, byte[] start) {

@@ -94,6 +94,17 @@ public final class ReadResponse {
         return ByteWriter.getInt(array, sections[section + 1] - Integer.BYTES);
     }
 
+    /// Whether a section has the same bytes in both responses.
+    public boolean isSame(ReadResponse other, int section) {
+        return Arrays.equals(
+                array,
+                sections[section],
+                sections[section + 1],
+                other.array,
+                other.sections[section],
+                other.sections[section + 1]);
+    }
+
     /// Whether two answers to the same ranges are the same bytes.
     public boolean isSame(ReadResponse other) {
         return Arrays.equals(

@@ -118,8 +118,8 @@ final class HandshakeTest {
 
     @Test
     void otherVersionsAreNamed() {
-        assertThat(Handshake.versionMismatch(ByteBuffer.wrap(new byte[] {9, 10})))
-                .isEqualTo("it supports internode versions 9 to 10, this node 2 to 8");
+        assertThat(Handshake.versionMismatch(ByteBuffer.wrap(new byte[] {10, 11})))
+                .isEqualTo("it supports internode versions 10 to 11, this node 2 to 9");
         assertThat(Handshake.versionMismatch(ByteBuffer.wrap(new byte[] {0, 0}))).isNotNull();
         assertThat(Handshake.versionMismatch(ByteBuffer.wrap(new byte[] {0, 9}))).isNull();
     }

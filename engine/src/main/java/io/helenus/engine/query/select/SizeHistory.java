@@ -1,0 +1,30 @@
+package io.helenus.engine.query.select;
+
+/// Predicts from its recent executions whether a scan, filter, aggregate or sort fits an event loop's budget. Any
+/// thread: a lost update only moves one execution to another thread, and a steady workload writes nothing.
+public final class SizeHistory {
+    /// Bounds the share of executions that begin on an event loop in vain.
+    private static final int SMALL_READS_AFTER_FAILURE = 16;
+
+    private static final int SMALL_BYTES_MAX = 256 << 10;
+
+    private volatile int smallReadsNeeded = 1;
+
+    boolean predictsSmall() {
+        return smallReadsNeeded == 0;
+    }
+
+    /// An execution had to leave its event loop.
+    public void recordLeftLoop() {
+        smallReadsNeeded = SMALL_READS_AFTER_FAILURE;
+    }
+
+    public void recordCompleted(long rowsScanned, long bytesScanned) {
+        int needed = smallReadsNeeded;
+        if (needed > 0
+                && rowsScanned <= ReadBudget.LOOP_ROWS_MAX
+                && bytesScanned <= SMALL_BYTES_MAX) {
+            smallReadsNeeded = needed - 1;
+        }
+    }
+}

@@ -1,0 +1,108 @@
+package io.helenus.engine.query.selector;
+
+import io.helenus.engine.query.term.ValueTerm;
+import io.helenus.engine.query.value.Evaluation;
+import io.helenus.engine.query.value.Slice;
+import io.helenus.engine.schema.ColumnSchema;
+import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.storage.selection.RowSelection;
+import io.helenus.sstable.model.ByteWriter;
+import io.helenus.sstable.model.DroppedCells;
+import io.helenus.sstable.model.RowReader;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// The collection elements that a statement uses, from which each request gets its [RowSelection]. Immutable.
+public final class SelectedElements {
+    /// The elements of a map or set between two keys, inclusive. A null or unset key leaves that end open.
+    record Part(ColumnSchema column, @Nullable ValueTerm from, @Nullable ValueTerm to) {}
+
+    /// Bounds the size of a read request. A key above its share leaves its end of the range open.
+    private static final int KEY_BYTES_MAX = 32 << 10;
+
+    private final List<Part> parts = new ArrayList<>();
+    private final BitSet livenessColumns = new BitSet();
+    private final boolean skipsElements;
+    private final boolean mayLimitRows;
+
+    /// @param fetched is complete
+    public SelectedElements(FetchedColumns fetched) {
+        TableSchema table = fetched.table();
+        boolean hasUnselected = false;
+        for (ColumnSchema column : table.columns()) {
+            if (!table.droppedCells().isGone(column.id(), DroppedCells.NOTHING + 1)) {
+                livenessColumns.set(column.id());
+            }
+            if (column.isMultiCell() && fetched.needsWhole(column)) {
+                parts.add(new Part(column, null, null));
+            } else {
+                hasUnselected |= column.isMultiCell();
+            }
+        }
+        parts.addAll(fetched.parts());
+        skipsElements = hasUnselected && !table.keepsSiblings();
+        mayLimitRows =
+                !table.keepsSiblings()
+                        && fetched.deciding() == RowReader.ALL
+                        && !table.clustering().isEmpty();
+    }
+
+    /// @param rowsPerPartition see [RowSelection]
+    /// @return null if the request needs everything
+    public @Nullable RowSelection bind(Evaluation evaluation, int rowsPerPartition) {
+        int rows = mayLimitRows ? rowsPerPartition : 0;
+        if (!skipsElements && rows == 0) {
+            return null;
+        }
+        return new RowSelection(
+                skipsElements ? bounds(evaluation) : null,
+                rows,
+                livenessColumns,
+                evaluation.nowSeconds());
+    }
+
+    private List<byte[]> bounds(Evaluation evaluation) {
+        if (parts.isEmpty()) {
+            return List.of();
+        }
+        List<byte[][]> ranges = new ArrayList<>(parts.size());
+        for (Part part : parts) {
+            byte[] start = bound(part.column, part.from, false, evaluation);
+            byte[] end = bound(part.column, part.to, true, evaluation);
+            if (Arrays.compareUnsigned(start, end) < 0) {
+                ranges.add(new byte[][] {start, end});
+            }
+        }
+        ranges.sort((a, b) -> Arrays.compareUnsigned(a[0], b[0]));
+        List<byte[]> bounds = new ArrayList<>(2 * ranges.size());
+        for (byte[][] range : ranges) {
+            if (bounds.isEmpty() || Arrays.compareUnsigned(range[0], bounds.getLast()) > 0) {
+                bounds.add(range[0]);
+                bounds.add(range[1]);
+            } else if (Arrays.compareUnsigned(range[1], bounds.getLast()) > 0) {
+                bounds.set(bounds.size() - 1, range[1]);
+            }
+        }
+        return bounds;
+    }
+
+    private byte[] bound(
+            ColumnSchema column, @Nullable ValueTerm key, boolean isEnd, Evaluation evaluation) {
+        ByteWriter out = new ByteWriter(16);
+        Slice value = evaluation.scratch();
+        if (key != null) {
+            key.evaluate(evaluation, value);
+        }
+        if (key == null || !value.hasBytes() || value.length() > KEY_BYTES_MAX / parts.size()) {
+            return out.writeShort(isEnd ? column.id() + 1 : column.id()).toArray();
+        }
+        out.writeShort(column.id());
+        column.type()
+                .pathType()
+                .encodeKey(value.array(), value.offset(), value.length(), false, out);
+        return (isEnd ? out.writeByte(0) : out).toArray();
+    }
+}

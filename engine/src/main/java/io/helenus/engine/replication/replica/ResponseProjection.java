@@ -1,0 +1,80 @@
+package io.helenus.engine.replication.replica;
+
+import io.helenus.engine.replication.replica.protocol.KeyRange;
+import io.helenus.engine.replication.replica.protocol.ReadRequest;
+import io.helenus.engine.storage.selection.ElementSkipCursor;
+import io.helenus.engine.storage.selection.PartitionLimitCursor;
+import io.helenus.engine.storage.selection.RowSelection;
+import io.helenus.sstable.model.Projection;
+import io.helenus.sstable.model.RowCursor;
+import java.util.BitSet;
+import org.jspecify.annotations.Nullable;
+
+/// Omits from one read response what its request does not select. One thread at a time.
+final class ResponseProjection {
+    /// Omitted values are still read from storage, so they must end a response before its request times out.
+    private static final int OMITTED_BYTES_MAX = 64 << 20;
+
+    private final @Nullable Projection values;
+    private final @Nullable RowSelection selection;
+    private final long nowSeconds;
+    private @Nullable ElementSkipCursor elements;
+    private @Nullable PartitionLimitCursor rows;
+    private boolean hasOmissions;
+    private boolean skipsInReverse = true;
+
+    ResponseProjection(ReadRequest request) {
+        BitSet unneeded = request.unneeded();
+        values = unneeded == null || unneeded.isEmpty() ? null : new Projection(unneeded);
+        nowSeconds = request.grace().nowSeconds();
+        // The response has tombstones for the cells that have expired by the request's time.
+        RowSelection selected = request.selection();
+        selection = selected == null ? null : selected.notBefore(nowSeconds);
+    }
+
+    /// Null if all values are needed.
+    @Nullable Projection values() {
+        return values;
+    }
+
+    /// Wraps the merged cursor of the next range.
+    RowCursor apply(RowCursor merged, KeyRange range) {
+        hasOmissions = hasOmissions();
+        RowCursor cursor = merged;
+        if (selection != null
+                && selection.elementBounds() != null
+                && (skipsInReverse || !range.reversed)) {
+            elements =
+                    new ElementSkipCursor(Projection.ELEMENTS_KEPT)
+                            .open(cursor, selection, range.reversed);
+            cursor = elements;
+        }
+        if (values != null) {
+            cursor =
+                    range.reversed || elements != null
+                            ? values.omitValues(cursor)
+                            : values.omitValuesAndElements(cursor, nowSeconds);
+        }
+        if (selection != null && selection.rowsPerPartition() > 0) {
+            rows = new PartitionLimitCursor(cursor, selection, range.end, range.reversed);
+            cursor = rows;
+        }
+        return cursor;
+    }
+
+    /// After an [io.helenus.engine.storage.selection.UnknownLivenessException].
+    void stopSkippingInReverse() {
+        skipsInReverse = false;
+    }
+
+    boolean hasReadEnough() {
+        return values != null && values.omittedBytes() > OMITTED_BYTES_MAX;
+    }
+
+    boolean hasOmissions() {
+        return hasOmissions
+                || values != null && values.omittedBytes() > 0
+                || elements != null && elements.hasSkipped()
+                || rows != null && rows.hasSkipped();
+    }
+}
