@@ -1,15 +1,12 @@
 package io.helenus.commitlog;
 
-import io.helenus.commitlog.files.SegmentFormat;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
@@ -17,9 +14,9 @@ import org.jspecify.annotations.Nullable;
 /// An append-only log in one directory. The package documentation describes its files and guarantees.
 ///
 /// Any thread may call any method, except that [#replay] is for the thread that starts the node. [#append] holds a lock
-/// around the allocation, copying and publication of one record, so all earlier bytes of a segment are written whenever
-/// a position is returned. The copy can wait for the disk, and so can all methods that take the lock. Event loops use
-/// only [#enqueue], [#enqueueForSync], [#requireAppendable], the `may` and `when` methods, and those that report state.
+/// to reserve, copy and publish a record, but not to encrypt it. All earlier bytes of a segment are written whenever a position
+/// is returned. The copy can wait for the disk, and so can all methods that take the lock. These never wait:
+/// [#enqueue], [#enqueueForSync], [#requireAppendable], the `may` and `when` methods, and those that report state.
 public final class CommitLog implements AutoCloseable {
     /// What [#mayAppend()] asks for: enough for the mutations that one turn of a loop takes in.
     private static final int USUAL_ROOM_BYTES = 64 << 10;
@@ -35,6 +32,7 @@ public final class CommitLog implements AutoCloseable {
     private final AppendQueue writer;
     private final AppendQueue syncedAppends;
     private final Lock lock = new ReentrantLock();
+    private final Condition tailMoved = lock.newCondition();
     private final LogReader reader;
 
     // Guarded by the lock, and read by any thread.
@@ -139,6 +137,12 @@ public final class CommitLog implements AutoCloseable {
         lock.lock();
         try {
             Segment before = active;
+            while (before != null
+                    && before.reservedTo + recordBytes > before.capacity
+                    && before.hasPendingAppends()) {
+                tailMoved.awaitUninterruptibly();
+                before = active;
+            }
             Segment segment = failure() == null ? roomFor(recordBytes) : null;
             if (segment != null) {
                 position = write(parts, segment, recordBytes, checksum);
@@ -168,15 +172,19 @@ public final class CommitLog implements AutoCloseable {
 
     /// Has the write agent append a record. The caller bounds the queue by heeding [#mayAppend].
     public void enqueue(QueuedAppend append) {
-        if (tagBytes == 0) {
-            append.record().precomputeChecksum(); // all event loops share the one agent
-        }
-        writer.add(append);
+        writer.add(checksummed(append));
     }
 
     /// The same for a record that will wait for [#whenDurable]. The sync agent appends it, which saves a thread switch.
     public void enqueueForSync(QueuedAppend append) {
-        syncedAppends.add(append);
+        syncedAppends.add(checksummed(append));
+    }
+
+    private QueuedAppend checksummed(QueuedAppend append) {
+        if (tagBytes == 0) {
+            append.record().precomputeChecksum(); // all event loops share the agents
+        }
+        return append;
     }
 
     /// Throws as [#append] would if a record of this size is too large, or the log has failed or is closed.
@@ -203,28 +211,17 @@ public final class CommitLog implements AutoCloseable {
 
     /// Under the lock: copies the record to the segment's tail and publishes it.
     private long write(LogRecord parts, Segment segment, int recordBytes, int checksum) {
-        int at = segment.tail;
-        int end = at + recordBytes;
-        int length = recordBytes - SegmentFormat.RECORD_HEADER_BYTES;
+        int at = segment.reservedTo;
         try {
-            segment.memory().beginRecord(end);
-            RecordCipher cipher = segment.cipher;
-            if (cipher == null) {
-                int salt = SegmentFormat.salt(segment.id, at, length);
-                parts.writeTo(segment.memory(), at, checksum ^ salt);
-            } else {
-                cipher.write(parts, segment.memory(), at);
-            }
-        } catch (RuntimeException | InternalError e) {
+            segment.append(parts, recordBytes, checksum, lock, tailMoved);
+        } catch (RuntimeException | Error e) {
             // The bytes at the tail are unknown now. InternalError is how a mapping says that its
             // page could not be read or written.
             CommitLogException failed = failed("Cannot write to " + segment.path + " at " + at, e);
             failure.compareAndSet(null, failed);
             throw failed;
         }
-        parts.markTables(segment.dirty, end);
-        segment.advanceTo(end);
-        long position = LogPosition.of(segment.id, end);
+        long position = LogPosition.of(segment.id, segment.tail);
         // Volatile: a flush that reads an older position has set a flag that this writer must see.
         tailPosition.set(position);
         return position;
@@ -237,16 +234,16 @@ public final class CommitLog implements AutoCloseable {
         if (current == null) {
             return null;
         }
-        if (current.tail + recordBytes <= current.readyTo) {
+        if (current.reservedTo + recordBytes <= current.readyTo) {
             return current;
         }
         Segment next = spare;
-        boolean fits = current.tail + recordBytes <= current.capacity;
+        boolean fits = current.reservedTo + recordBytes <= current.capacity;
         if (fits || next == null || next.tail + recordBytes > next.readyTo) {
             preparer.want(recordBytes);
             return null;
         }
-        current.sealed = true;
+        current.seal();
         Segment[] more = Arrays.copyOf(segments, segments.length + 1);
         more[segments.length] = next;
         segments = more;
@@ -326,6 +323,11 @@ public final class CommitLog implements AutoCloseable {
 
     public boolean isDurable(long position) {
         return position <= syncer.durablePosition();
+    }
+
+    /// Whether an fsync is running.
+    public boolean isSyncing() {
+        return syncer.isSyncing();
     }
 
     /// Whether a write may be acknowledged only once its position is durable.
@@ -442,11 +444,14 @@ public final class CommitLog implements AutoCloseable {
             closed = true;
             last = active;
             unused = spare;
-            if (last != null) {
-                last.sealed = true;
-            }
             active = null;
             spare = null;
+            if (last != null) {
+                while (last.hasPendingAppends()) {
+                    tailMoved.awaitUninterruptibly();
+                }
+                last.seal();
+            }
         } finally {
             lock.unlock();
         }
@@ -571,22 +576,7 @@ public final class CommitLog implements AutoCloseable {
 
     /// The tables whose flush releases the oldest segments, until at most `bytesMax` remain.
     List<TableId> oldestDirtyTables(long bytesMax) {
-        Set<TableId> tables = new LinkedHashSet<>();
-        long excess = liveBytes() - bytesMax;
-        Segment[] oldestFirst = segments;
-        for (int i = 0; i < oldestFirst.length - 1 && excess > 0; i++) {
-            List<TableId> dirty = new ArrayList<>();
-            lock.lock();
-            try {
-                oldestFirst[i].dirty.forEach(dirty::add);
-            } finally {
-                lock.unlock();
-            }
-            dirty.sort(TableId.ORDER);
-            tables.addAll(dirty);
-            excess -= oldestFirst[i].capacity;
-        }
-        return List.copyOf(tables);
+        return DirtyTables.ofOldest(segments, liveBytes() - bytesMax, lock);
     }
 
     /// Size of all segments that hold records, or may soon.

@@ -1,5 +1,10 @@
 package io.helenus.commitlog;
 
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.locks.Lock;
 import java.util.function.Consumer;
 
 /// The tables that have records in one segment, each with the highest offset of its records there. An
@@ -94,5 +99,26 @@ final class DirtyTables {
                 offsets[slot] = oldOffsets[old];
             }
         }
+    }
+
+    /// The tables whose flush releases at least this many bytes of full segments.
+    ///
+    /// @param lock the log's
+    static List<TableId> ofOldest(Segment[] oldestFirst, long bytes, Lock lock) {
+        Set<TableId> tables = new LinkedHashSet<>();
+        long excess = bytes;
+        for (int i = 0; i < oldestFirst.length - 1 && excess > 0; i++) {
+            List<TableId> dirty = new ArrayList<>();
+            lock.lock();
+            try {
+                oldestFirst[i].dirty.forEach(dirty::add);
+            } finally {
+                lock.unlock();
+            }
+            dirty.sort(TableId.ORDER);
+            tables.addAll(dirty);
+            excess -= oldestFirst[i].capacity;
+        }
+        return List.copyOf(tables);
     }
 }

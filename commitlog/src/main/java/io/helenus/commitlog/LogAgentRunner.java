@@ -38,7 +38,11 @@ public final class LogAgentRunner implements AutoCloseable {
             isWoken = false;
             long waitNanos = work();
             if (waitNanos > 0 && !isWoken && !stopped) {
-                LockSupport.parkNanos(this, waitNanos);
+                if (waitNanos == LogAgent.UNTIL_WOKEN) {
+                    LockSupport.park(this); // arms no kernel timer
+                } else {
+                    LockSupport.parkNanos(this, waitNanos);
+                }
             }
         }
     }

@@ -1,6 +1,6 @@
 package io.helenus.commitlog;
 
-import io.helenus.commitlog.memory.SegmentMemory;
+import io.helenus.commitlog.memory.RecordTarget;
 import java.security.GeneralSecurityException;
 
 /// A record that is about to be appended. Its parts are replayed together or not at all. One thread at a time.
@@ -29,8 +29,8 @@ public abstract sealed class LogRecord permits RecordBuffer, RecordParts {
     abstract int checksum();
 
     /// Puts the record into a segment.
-    abstract void writeTo(SegmentMemory memory, int at, int saltedChecksum);
+    abstract void writeTo(RecordTarget memory, int at, int saltedChecksum);
 
     /// Passes all parts to a cipher, as they would stand in a plain segment.
-    abstract void feed(RecordCipher cipher, SegmentMemory memory) throws GeneralSecurityException;
+    abstract void feed(RecordCipher cipher, RecordTarget memory) throws GeneralSecurityException;
 }

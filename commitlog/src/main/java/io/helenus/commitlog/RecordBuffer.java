@@ -8,7 +8,7 @@ import static io.helenus.commitlog.files.SegmentFormat.RECORD_CRC_AT;
 import static io.helenus.commitlog.files.SegmentFormat.RECORD_HEADER_BYTES;
 import static io.helenus.commitlog.files.SegmentFormat.RECORD_LENGTH_AT;
 
-import io.helenus.commitlog.memory.SegmentMemory;
+import io.helenus.commitlog.memory.RecordTarget;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.util.Arrays;
@@ -122,14 +122,14 @@ public final class RecordBuffer extends LogRecord {
     }
 
     @Override
-    void writeTo(SegmentMemory memory, int at, int saltedChecksum) {
+    void writeTo(RecordTarget memory, int at, int saltedChecksum) {
         buffer.putInt(RECORD_LENGTH_AT, end - RECORD_HEADER_BYTES)
                 .putInt(RECORD_CRC_AT, saltedChecksum);
         memory.put(at, buffer.array(), 0, end);
     }
 
     @Override
-    void feed(RecordCipher cipher, SegmentMemory memory) throws GeneralSecurityException {
+    void feed(RecordCipher cipher, RecordTarget memory) throws GeneralSecurityException {
         cipher.add(memory, buffer.array(), RECORD_HEADER_BYTES, end - RECORD_HEADER_BYTES);
     }
 }

@@ -1,7 +1,8 @@
 package io.helenus.commitlog;
 
 import io.helenus.commitlog.files.SegmentFormat;
-import io.helenus.commitlog.memory.SegmentMemory;
+import io.helenus.commitlog.memory.RecordTarget;
+import io.helenus.commitlog.memory.StagedRecord;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.util.zip.CRC32C;
@@ -29,6 +30,7 @@ final class RecordCipher {
     private final SecretKey key;
     private final long segmentId;
     private final Cipher cipher;
+    private final StagedRecord staged = new StagedRecord();
     private final CRC32C crc = new CRC32C();
     private final ByteBuffer nonce = ByteBuffer.allocate(NONCE_BYTES);
     private final byte[] plain = new byte[PIECE_BYTES];
@@ -50,8 +52,20 @@ final class RecordCipher {
         }
     }
 
+    /// Another cipher for the same segment.
+    RecordCipher copy() {
+        return new RecordCipher(key, segmentId);
+    }
+
+    /// Encrypts a record for an offset. The result is valid until the next call.
+    StagedRecord stage(LogRecord parts, int at) {
+        staged.begin(at, (int) parts.recordBytes() + TAG_BYTES);
+        write(parts, staged, at);
+        return staged;
+    }
+
     /// Writes a record to a segment, its header last.
-    void write(LogRecord parts, SegmentMemory memory, int at) {
+    void write(LogRecord parts, RecordTarget memory, int at) {
         recordAt = at;
         written = 0;
         gathered = 0;
@@ -78,7 +92,7 @@ final class RecordCipher {
     }
 
     /// Takes the next plain bytes of the record that is being written.
-    void add(SegmentMemory memory, byte[] bytes, int offset, int length)
+    void add(RecordTarget memory, byte[] bytes, int offset, int length)
             throws GeneralSecurityException {
         int done = 0;
         while (done < length) {
@@ -93,7 +107,7 @@ final class RecordCipher {
         }
     }
 
-    private void emit(SegmentMemory memory, int bytes) {
+    private void emit(RecordTarget memory, int bytes) {
         crc.update(out.array(), HEADER_BYTES, bytes);
         memory.put(recordAt + HEADER_BYTES + written, out.array(), HEADER_BYTES, bytes);
         written += bytes;

@@ -1,7 +1,7 @@
 package io.helenus.commitlog;
 
 import io.helenus.commitlog.files.SegmentFormat;
-import io.helenus.commitlog.memory.SegmentMemory;
+import io.helenus.commitlog.memory.RecordTarget;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
@@ -90,7 +90,7 @@ public final class RecordParts extends LogRecord {
     }
 
     @Override
-    void writeTo(SegmentMemory memory, int at, int saltedChecksum) {
+    void writeTo(RecordTarget memory, int at, int saltedChecksum) {
         INT.set(headers, SegmentFormat.RECORD_LENGTH_AT, (int) bytes);
         INT.set(headers, SegmentFormat.RECORD_CRC_AT, saltedChecksum);
         int firstEnds = headerBytes(1);
@@ -107,7 +107,7 @@ public final class RecordParts extends LogRecord {
     }
 
     @Override
-    void feed(RecordCipher cipher, SegmentMemory memory) throws GeneralSecurityException {
+    void feed(RecordCipher cipher, RecordTarget memory) throws GeneralSecurityException {
         for (int part = 0; part < count; part++) {
             cipher.add(memory, headers, headerBytes(part), SegmentFormat.PART_HEADER_BYTES);
             cipher.add(memory, arrays[part], offsets[part], lengths[part]);

@@ -7,10 +7,15 @@ import io.helenus.commitlog.memory.ChannelMemory;
 import io.helenus.commitlog.memory.ChronicleMemory;
 import io.helenus.commitlog.memory.ForeignMemory;
 import io.helenus.commitlog.memory.SegmentMemory;
+import io.helenus.commitlog.memory.StagedRecord;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.Lock;
 import org.jspecify.annotations.Nullable;
 
 /// One segment of the log: the active one, the spare that follows it, a full one, or one from before this start, which
@@ -24,6 +29,9 @@ final class Segment {
 
     /// A multiple of every page size.
     private static final int UNLOAD_STEP_BYTES = 256 << 10;
+
+    /// Larger records are encrypted in pieces under the lock, which needs no buffer of their size.
+    private static final int STAGED_BYTES_MAX = 255 << 10;
 
     /// What the archiver has done with a full segment.
     enum Archive {
@@ -42,6 +50,9 @@ final class Segment {
     // Guarded by the log's lock; the tail never changes again once `sealed` is seen.
     @Nullable RecordCipher cipher; // null if it is not encrypted
     int tail = SegmentFormat.RECORDS_AT;
+    int reservedTo = SegmentFormat.RECORDS_AT; // beyond the tail while records are being encrypted
+    private final Deque<RecordCipher> idleCiphers = new ArrayDeque<>();
+    private boolean isBroken; // the tail will never reach `reservedTo`
     final DirtyTables dirty = new DirtyTables();
     boolean awaitsReplay; // from before this start, and not replayed yet
     boolean damaged; // and replay was told to ignore it
@@ -145,8 +156,73 @@ final class Segment {
         }
     }
 
-    /// Moves the tail behind a record that has been written. Under the log's lock.
-    void advanceTo(int end) {
+    /// Writes a record after all reserved bytes, and moves the tail behind it. Called and returns under the log's lock.
+    ///
+    /// Encryption needs the record's offset for the nonce. An appender therefore reserves the offset, encrypts without the
+    /// lock, and waits until the tail has reached the offset.
+    ///
+    /// @param checksum of a plain record
+    /// @param tailMoved a condition of the lock
+    void append(LogRecord parts, int recordBytes, int checksum, Lock lock, Condition tailMoved) {
+        int at = reservedTo;
+        int end = at + recordBytes;
+        reservedTo = end;
+        try {
+            if (cipher == null) {
+                int length = recordBytes - SegmentFormat.RECORD_HEADER_BYTES;
+                parts.writeTo(
+                        begin(at, end, tailMoved),
+                        at,
+                        checksum ^ SegmentFormat.salt(id, at, length));
+            } else if (recordBytes > STAGED_BYTES_MAX || at == SegmentFormat.RECORDS_AT) {
+                // The first record is published together with the switch to its segment.
+                cipher.write(parts, begin(at, end, tailMoved), at);
+            } else {
+                RecordCipher own = idleCiphers.isEmpty() ? cipher.copy() : idleCiphers.pop();
+                encryptUnlocked(own, parts, at, lock).copyTo(begin(at, end, tailMoved));
+                idleCiphers.push(own);
+            }
+            parts.markTables(dirty, end);
+            advanceTo(end);
+        } finally {
+            isBroken |= tail != end;
+            tailMoved.signalAll();
+        }
+    }
+
+    private static StagedRecord encryptUnlocked(
+            RecordCipher own, LogRecord parts, int at, Lock lock) {
+        lock.unlock();
+        try {
+            return own.stage(parts, at);
+        } finally {
+            lock.lock();
+        }
+    }
+
+    private SegmentMemory begin(int at, int end, Condition tailMoved) {
+        while (tail != at && !isBroken) {
+            tailMoved.awaitUninterruptibly();
+        }
+        if (isBroken) {
+            throw new IllegalStateException("an earlier append has failed");
+        }
+        memory().beginRecord(end);
+        return memory();
+    }
+
+    /// Whether appenders have reserved bytes that they will still write. Under the log's lock.
+    boolean hasPendingAppends() {
+        return tail != reservedTo && !isBroken;
+    }
+
+    /// Under the log's lock, once no append is pending.
+    void seal() {
+        sealed = true;
+        idleCiphers.clear();
+    }
+
+    private void advanceTo(int end) {
         tail = end;
         if (end - unloadedTo > RESIDENT_BYTES_MAX) {
             unloadBefore(end);

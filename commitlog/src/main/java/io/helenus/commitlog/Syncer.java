@@ -102,6 +102,10 @@ final class Syncer implements LogAgent {
         return durablePosition;
     }
 
+    boolean isSyncing() {
+        return forcing;
+    }
+
     /// In periodic mode: whether a force has been running for longer than one and a half periods.
     boolean lags() {
         return periodic

@@ -4,7 +4,8 @@
 /// records and the 16-byte ids of their tables.
 ///
 /// **Callers and threads.** [CommitLog#append] can wait for the disk, because a store to a mapped page can. Background
-/// threads call it. Event loops, and other threads that must go on while the disk hangs, queue a [QueuedAppend] instead.
+/// threads call it, and event loop threads that have a standby. Threads that must go on while the disk hangs
+/// queue a [QueuedAppend] instead.
 /// Three agents do the slow work, each on a thread of its own that the wiring provides ([LogAgentRunner]):
 ///
 /// | agent                    | does                                                              |
@@ -82,7 +83,8 @@
 /// 16-byte tag; `length` and `crc` are those of ciphertext and tag. The nonce is the segment id (8 bytes) and the
 /// record's offset (4 bytes), which binds a record to its position. Each segment gets a new key from
 /// [io.helenus.commitlog.files.SegmentKeys], also when its file is recycled, and a restart never appends to an
-/// existing segment, so no nonce is used twice with one key. Header and marks stay plain.
+/// existing segment, so no nonce is used twice with one key. Header and marks stay plain. Appenders encrypt in parallel,
+/// between reserving an offset and copying the record to it.
 ///
 /// The magic, the version and the crc of bytes 0 to 27 keep their offsets in all future versions. This
 /// distinguishes a later release's segment from a corrupt one: [SegmentVersionException] is thrown before any file

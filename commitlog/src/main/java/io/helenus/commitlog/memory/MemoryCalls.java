@@ -7,8 +7,8 @@ import java.lang.invoke.MethodHandle;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Calls Linux's `madvise`, which the JDK offers only for its own mappings, `sync_file_range` and `memcpy`. Advice does nothing without
-/// `--enable-native-access`. The prepare agent's first advice links the functions, while the node starts. Thread-safe.
+/// Calls Linux's `madvise`, which the JDK offers only for its own mappings, `sync_file_range`, `pread` and `memcpy`. Advice does nothing
+/// without `--enable-native-access`. The prepare agent's first advice links the functions, while the node starts. Thread-safe.
 final class MemoryCalls {
     private static final int MADV_WILLNEED = 3;
     private static final int MADV_DONTNEED = 4;
@@ -26,6 +26,16 @@ final class MemoryCalls {
                     "memcpy",
                     FunctionDescriptor.ofVoid(
                             ValueLayout.JAVA_LONG, ValueLayout.JAVA_LONG, ValueLayout.JAVA_LONG));
+
+    private static final @Nullable MethodHandle PREAD =
+            link(
+                    "pread",
+                    FunctionDescriptor.of(
+                            ValueLayout.JAVA_LONG,
+                            ValueLayout.JAVA_INT,
+                            ValueLayout.JAVA_LONG,
+                            ValueLayout.JAVA_LONG,
+                            ValueLayout.JAVA_LONG));
 
     /// Linked by the first segment that needs it.
     private static final class Writeback {
@@ -92,6 +102,22 @@ final class MemoryCalls {
             throw e;
         } catch (Throwable e) {
             throw new IllegalStateException("Cannot call sync_file_range", e);
+        }
+    }
+
+    /// Reads one byte of a file to an address.
+    ///
+    /// @return false for any failure
+    static boolean readByte(int descriptor, long position, long to) {
+        if (PREAD == null || descriptor < 0) {
+            return false;
+        }
+        try {
+            return (long) PREAD.invokeExact(descriptor, to, 1L, position) == 1;
+        } catch (Error e) {
+            throw e;
+        } catch (Throwable e) {
+            throw new IllegalStateException("Cannot call pread", e);
         }
     }
 

@@ -94,13 +94,14 @@ final class NativeStores {
     }
 
     private void store(int at, byte[] source, int offset, int length) throws IOException {
-        if (unprobedEnd > 0) {
-            file.seek(unprobedEnd - 1L);
+        if (unprobedEnd > 0
+                && !MemoryCalls.readByte(descriptor, unprobedEnd - 1L, staging.address())) {
+            file.seek(unprobedEnd - 1L); // one more system call, but the JDK reports the cause
             if (file.read() < 0) {
                 throw truncated();
             }
-            unprobedEnd = 0;
         }
+        unprobedEnd = 0;
         MemorySegment.copy(source, offset, staging, ValueLayout.JAVA_BYTE, 0, length);
         MemoryCalls.copy(address + at, staging.address(), length);
     }

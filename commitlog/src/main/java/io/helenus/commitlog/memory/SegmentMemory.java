@@ -3,7 +3,8 @@ package io.helenus.commitlog.memory;
 /// The bytes of one segment as the log writes them. Appenders call [#put] inside the log's critical
 /// section and only on the active segment; the agents call the rest, and close it only after no
 /// appender can reach it any more.
-public abstract sealed class SegmentMemory permits ChannelMemory, ChronicleMemory, ForeignMemory {
+public abstract sealed class SegmentMemory implements RecordTarget
+        permits ChannelMemory, ChronicleMemory, ForeignMemory {
     /// Only on Linux does forcing a file promise to write what was changed through a mapping of it.
     public static final boolean FORCE_COVERS_MAPPINGS =
             System.getProperty("os.name").equals("Linux");
@@ -12,6 +13,7 @@ public abstract sealed class SegmentMemory permits ChannelMemory, ChronicleMemor
     public abstract void beginRecord(int end);
 
     /// May wait for the disk.
+    @Override
     public abstract void put(int at, byte[] source, int offset, int length);
 
     /// Makes the first put to the pages from `from` to `to` cheaper, and leaves what is in them. The
