@@ -282,7 +282,7 @@
 ## Queries
 
 # Reader threads for reads that need disk I/O, and the length of their queue. Reads served from memory use
-# neither.
+# neither. The default is four threads per processor, at most one per 16 MiB of heap, and from 16 to 256.
 # concurrent_reads: 16
 # concurrent_reads_queue: 4096
 

@@ -25,6 +25,11 @@ public record Machine(long heapBytesMax, int processors, Path home) {
                 Path.of(System.getProperty("user.home")));
     }
 
+    /// The default of `concurrent_reads`. Reader threads both compute and wait for the disk, and each needs buffers.
+    int readerThreads() {
+        return Math.clamp(Math.min(4L * processors, heapBytesMax / (16 << 20)), 16, 256);
+    }
+
     /// The default number of threads for flushes, and again for compactions.
     int storageThreads() {
         return Math.clamp(processors / 2, 1, 32);

@@ -314,7 +314,10 @@ public final class Setting<T> {
             of("hints_compression", ValueKind.hintsCompressions(), HintsCompression.NONE);
 
     public static final Setting<Integer> CONCURRENT_READS =
-            of("concurrent_reads", integers(1, 4096), 16);
+            derived(
+                    "concurrent_reads",
+                    integers(1, 4096),
+                    values -> values.machine().readerThreads());
     public static final Setting<Integer> CONCURRENT_READS_QUEUE =
             of("concurrent_reads_queue", integers(1, 1_000_000), 4096);
 

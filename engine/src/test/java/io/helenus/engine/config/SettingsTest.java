@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -35,6 +36,13 @@ class SettingsTest {
 
     private Path file(String text) throws IOException {
         return Files.writeString(directory.resolve("helenus.yaml"), text, StandardCharsets.UTF_8);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, 8192, 16", "16, 8192, 64", "192, 65536, 256", "64, 512, 32", "64, 64, 16"})
+    void readerThreadsFollowProcessorsAndHeap(int processors, long heapMib, int threads) {
+        Machine machine = new Machine(heapMib * MIB, processors, Path.of("/"));
+        assertThat(Settings.defaults(machine).concurrentReads()).isEqualTo(threads);
     }
 
     @Test
