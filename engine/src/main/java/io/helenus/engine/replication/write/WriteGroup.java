@@ -18,7 +18,7 @@ import java.util.UUID;
 public final class WriteGroup {
     private final KeyspaceReplicas keyspace;
     private final ReplicaSet replicas;
-    private final ByteWriter payload;
+    private ByteWriter payload;
     private int graceSeconds = Integer.MAX_VALUE;
 
     WriteGroup(KeyspaceReplicas keyspace, ReplicaSet replicas) {
@@ -28,7 +28,7 @@ public final class WriteGroup {
     private WriteGroup(KeyspaceReplicas keyspace, ReplicaSet replicas, boolean isForced) {
         this.keyspace = keyspace;
         this.replicas = replicas;
-        payload = WritePayload.begin(isForced);
+        payload = WritePayload.begin(isForced, 0);
     }
 
     public static List<WriteGroup> of(MutationBatch batch) {
@@ -66,6 +66,10 @@ public final class WriteGroup {
     }
 
     void add(ReplicatedTable table, byte[] mutation, int offset, int length) {
+        if (payload.length()
+                == 1) { // most groups have one mutation, which is then copied only once
+            payload = WritePayload.begin(WritePayload.isForced(payload.array()), length);
+        }
         WritePayload.add(payload, table.id(), mutation, offset, length);
         table.placeChange(payload.array(), payload.length() - length, length, replicas);
         graceSeconds = Math.min(graceSeconds, table.graceSeconds());
@@ -85,8 +89,9 @@ public final class WriteGroup {
         return replicas;
     }
 
+    /// Nobody may change it.
     byte[] payload() {
-        return payload.toArray();
+        return payload.length() == payload.array().length ? payload.array() : payload.toArray();
     }
 
     /// For which deletions stay in its tables, at least.
@@ -111,7 +116,7 @@ public final class WriteGroup {
                         replicas,
                         level,
                         type,
-                        payload.toArray(),
+                        payload(),
                         graceSeconds - ageSeconds,
                         (type == WriteType.COUNTER
                                         ? calls.timeouts().counterWrite()

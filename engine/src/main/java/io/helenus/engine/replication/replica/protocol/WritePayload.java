@@ -42,6 +42,11 @@ public final class WritePayload {
         return new ByteWriter(256).writeByte(isForced ? FORCED : 0);
     }
 
+    /// The same, with an array that one mutation of this size fills exactly.
+    public static ByteWriter begin(boolean isForced, int mutationBytes) {
+        return new ByteWriter(1 + HEADER_BYTES + mutationBytes).writeByte(isForced ? FORCED : 0);
+    }
+
     /// The same for who gets it late.
     ///
     /// @param ageMicros since it should have been written
