@@ -29,7 +29,8 @@
 ///
 /// | thread | count | work |
 /// |---|---|---|
-/// | `helenus-loop-…` | setting | client and internode event loops; requests that can be served from memory |
+/// | `helenus-loop-…` | setting, and a standby for each that writes | client and internode event loops; requests that can be served from memory |
+/// | `helenus-handoff` | 0 or 1 | passes an event loop to its standby thread if a commit log append blocks |
 /// | `helenus-watchdog` | 0 or 1 | logs the stalls of event loops |
 /// | `helenus-reader-…` | setting | requests that may wait for a disk; at startup, up to 8 replay the commit log |
 /// | `helenus-writer-…` | 0 to 4 | read-before-write operations that had to wait for a partition lock |

@@ -5,53 +5,73 @@ import io.helenus.commitlog.RecordBuffer;
 import io.helenus.engine.storage.memtable.Memtable;
 import io.helenus.engine.storage.mutation.WriteCallback;
 import io.helenus.engine.util.threads.CurrentLoop;
+import io.helenus.engine.util.threads.HandoffLoop;
+import java.lang.ref.WeakReference;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 
-/// Collects the writes of one event loop into [LoopRecord]s, and queues each for the commit log's write agent. Confined
-/// to that loop.
+/// Collects the writes of one event loop into [LoopRecord]s, and submits them at the end of the loop's turn. Confined to
+/// that loop, which has one appender for the writes that need an fsync and one for the others.
 ///
-/// A record is queued at the end of the loop's turn. While the agent has one, the next goes on growing until that one is
-/// back, so a busy loop pays for few thread switches.
+/// The former go to the commit log's sync agent. A [HandoffLoop] appends the latter itself, unless that is likely to wait
+/// for the disk; otherwise they go to the write agent. While that agent has a record, the next goes on growing until the
+/// first is back, so a busy loop pays for few thread switches.
 final class LogAppender {
     /// Bounds the time for which applying one record occupies the loop.
     private static final int RECORD_BYTES_MAX = 128 << 10;
 
-    private static final int IDLE_RECORDS_MAX = 2;
+    /// Beyond this, records go to the agent, whose queue applies backpressure.
+    private static final int READY_RECORDS_MAX = 16;
 
-    private static final ThreadLocal<LogAppender> CURRENT = new ThreadLocal<>();
+    private static final int IDLE_RECORDS_MAX = 2;
+    private static final int SURPLUS_RECORDS_MAX = 64;
+
+    private static final ThreadLocal<LogAppender> UNSYNCED = new ThreadLocal<>();
+    private static final ThreadLocal<LogAppender> SYNCED = new ThreadLocal<>();
 
     private final LoggedWrites writes;
     private final CommitLog log;
     private final Executor loop;
+    private final @Nullable HandoffLoop appendingLoop;
+    private final boolean isSynced;
     private final int bytesMax;
+    private final Deque<LoopRecord> ready = new ArrayDeque<>();
     private final Deque<LoopRecord> idle = new ArrayDeque<>();
+
+    /// A stream of large writes reuses these, and the garbage collector frees them afterwards.
+    private final Deque<WeakReference<LoopRecord>> surplus = new ArrayDeque<>();
+
     private final Runnable endOfTurn = this::endTurn;
     private @Nullable LoopRecord open;
-    private int queued;
+    private int queued; // for the write agent
     private boolean isEndOfTurnPlanned;
 
-    private LogAppender(LoggedWrites writes, CommitLog log, Executor loop) {
+    private LogAppender(LoggedWrites writes, CommitLog log, Executor loop, boolean isSynced) {
         this.writes = writes;
         this.log = log;
         this.loop = loop;
+        this.isSynced = isSynced;
+        appendingLoop = !isSynced && loop instanceof HandoffLoop handoff ? handoff : null;
         bytesMax = Math.min(RECORD_BYTES_MAX, log.options().recordBytesMax());
     }
 
     /// Null unless the calling thread is an event loop.
+    ///
+    /// @param isSynced whether the writes are applied only after an fsync
     @SuppressWarnings("ReferenceEquality")
-    static @Nullable LogAppender current(LoggedWrites writes, CommitLog log) {
+    static @Nullable LogAppender current(LoggedWrites writes, CommitLog log, boolean isSynced) {
         Executor loop = CurrentLoop.executor();
         if (loop == null) {
             return null;
         }
-        LogAppender known = CURRENT.get();
+        ThreadLocal<LogAppender> current = isSynced ? SYNCED : UNSYNCED;
+        LogAppender known = current.get();
         if (known == null || known.log != log || known.loop != loop) {
-            known = new LogAppender(writes, log, loop);
-            CURRENT.set(known);
+            known = new LogAppender(writes, log, loop, isSynced);
+            current.set(known);
         }
         return known;
     }
@@ -66,7 +86,10 @@ final class LogAppender {
             return false;
         }
         if (open != null && open.record().recordBytes() + recordBytes > bytesMax) {
-            queueOpen();
+            closeOpen();
+            if (ready.size() > READY_RECORDS_MAX || !mayAppendOnLoop()) {
+                queueReady();
+            }
         }
         if (queued == 0 && !isEndOfTurnPlanned) {
             try {
@@ -90,28 +113,86 @@ final class LogAppender {
             int length,
             WriteCallback callback) {
         if (open == null) {
-            open = idle.isEmpty() ? new LoopRecord(this) : idle.pop();
+            open = emptyRecord();
         }
         open.add(table, memtable, mutation, offset, length, callback);
     }
 
-    private void endTurn() {
-        isEndOfTurnPlanned = false;
-        queueOpen();
+    private LoopRecord emptyRecord() {
+        LoopRecord record = idle.poll();
+        while (record == null && !surplus.isEmpty()) {
+            record = surplus.pop().get();
+        }
+        return record == null ? new LoopRecord(this) : record;
     }
 
-    private void queueOpen() {
-        LoopRecord record = open;
-        if (record != null) {
+    private void endTurn() {
+        isEndOfTurnPlanned = false;
+        submit();
+    }
+
+    /// A store to a page that is being synced can wait for the disk.
+    private boolean mayAppendOnLoop() {
+        return appendingLoop != null
+                && queued == 0
+                && !log.isSyncing()
+                && appendingLoop.acceptsCall();
+    }
+
+    private void submit() {
+        closeOpen();
+        while (appendingLoop != null && !ready.isEmpty() && mayAppendOnLoop()) {
+            LoopRecord record = ready.remove();
+            appendingLoop.call(record.directAppend);
+            if (record.hasOutcome()) {
+                complete(record);
+            } else {
+                queue(record); // the agent waits for prepared space
+            }
+        }
+        queueReady();
+    }
+
+    private void closeOpen() {
+        if (open != null) {
+            ready.add(open);
             open = null;
+        }
+    }
+
+    private void queueReady() {
+        while (!ready.isEmpty()) {
+            queue(ready.remove());
+        }
+    }
+
+    private void queue(LoopRecord record) {
+        if (isSynced) {
+            log.enqueueForSync(record);
+        } else {
             queued++;
             log.enqueue(record);
         }
     }
 
-    /// The agent's thread.
+    /// Any thread.
     void markArrival() {
         writes.markArrival(log);
+    }
+
+    /// Any thread that may wait for the disk.
+    long append(RecordBuffer record) {
+        markArrival();
+        return log.append(record);
+    }
+
+    /// The agent's thread.
+    void onAppended(LoopRecord record, long position) {
+        if (isSynced) {
+            log.whenDurable(position, record);
+        } else {
+            passBack(record);
+        }
     }
 
     /// The agent's thread: passes a record back to the loop. If that has ended, its writes must still leave their write
@@ -126,12 +207,24 @@ final class LogAppender {
 
     /// A record is back on the loop.
     void onReturn(LoopRecord record) {
-        if (--queued == 0) {
-            queueOpen();
+        if (isSynced || --queued > 0) {
+            complete(record);
+        } else if (mayAppendOnLoop()) {
+            complete(record);
+            submit();
+        } else {
+            closeOpen();
+            queueReady(); // the agent appends while the loop applies
+            complete(record);
         }
+    }
+
+    private void complete(LoopRecord record) {
         record.complete();
         if (idle.size() < IDLE_RECORDS_MAX) {
             idle.push(record);
+        } else if (surplus.size() < SURPLUS_RECORDS_MAX) {
+            surplus.push(new WeakReference<>(record));
         }
     }
 }

@@ -22,9 +22,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// | write | appended by | applied by |
 /// |---|---|---|
-/// | needs an fsync | the sync agent | the sync agent, after the fsync |
-/// | on an event loop | the write agent, in a [LoopRecord] | that loop |
-/// | too large for that, or on another of the [LatencySensitiveThreads] | the write agent | the write agent |
+/// | on an event loop, in a [LoopRecord] | that loop or an agent: see [LogAppender] | that loop |
+/// | any other that needs an fsync | the sync agent | the sync agent |
+/// | too large for a [LoopRecord], or on another of the [LatencySensitiveThreads] | the write agent | the write agent |
 /// | on any other thread | that thread | that thread |
 ///
 /// Every mutation passes through here, so this is the one place that discards those of an ended incarnation.
@@ -123,7 +123,7 @@ final class LoggedWrites {
             CommitLog appendTo = requireLog(memtable);
             try {
                 appendTo.requireAppendable(RecordBuffer.recordBytes(1, length));
-                LogAppender appender = LogAppender.current(this, appendTo);
+                LogAppender appender = LogAppender.current(this, appendTo, false);
                 if (appender != null && appender.reserve(1, length)) {
                     appender.add(table, memtable, mutation, offset, length, later);
                     return WriteOutcome.LATER;
@@ -254,13 +254,24 @@ final class LoggedWrites {
             RecordParts parts,
             boolean forced,
             WriteCallback later) {
-        boolean mayShareRecord = !forced && parts.count() == batch.count();
-        LogAppender appender = mayShareRecord ? LogAppender.current(this, to) : null;
+        boolean mayShareRecord = parts.count() == batch.count();
+        LogAppender appender = mayShareRecord ? LogAppender.current(this, to, forced) : null;
         if (appender == null || !appender.reserve(batch.count(), batch.bytes())) {
             new QueuedWrite(this, to, batch.copy(), forced, later).enqueue();
             return;
         }
-        PendingWrite all = new PendingWrite(batch, later);
+        if (batch.count() == 1) {
+            addParts(appender, batch, later);
+        } else if (forced) {
+            addParts(appender, batch, new SyncedWrite(batch.copy(), later));
+        } else {
+            PendingWrite all = new PendingWrite(batch, later);
+            addParts(appender, batch, all);
+            all.leaveToOthers();
+        }
+    }
+
+    private static void addParts(LogAppender appender, WriteBatch batch, WriteCallback callback) {
         for (int i = 0; i < batch.count(); i++) {
             appender.add(
                     batch.table(i),
@@ -268,9 +279,8 @@ final class LoggedWrites {
                     batch.array(i),
                     batch.offset(i),
                     batch.length(i),
-                    all);
+                    callback);
         }
-        all.leaveToOthers();
     }
 
     /// Writes again when the log has prepared room.

@@ -1,5 +1,8 @@
 package io.helenus.engine.storage;
 
+import io.helenus.commitlog.CommitLogBusyException;
+import io.helenus.commitlog.CommitLogException;
+import io.helenus.commitlog.DurabilityCallback;
 import io.helenus.commitlog.LogRecord;
 import io.helenus.commitlog.QueuedAppend;
 import io.helenus.commitlog.RecordBuffer;
@@ -12,14 +15,17 @@ import io.helenus.sstable.model.PartitionBatch;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/// The writes of an event loop that share one commit log record. The loop fills it, the write agent appends it, and the
-/// loop applies it and reuses it. Until then the writes stay in their write groups, and are neither visible nor
-/// acknowledged: a reader must not see a write that `kill -9` could take back.
-final class LoopRecord implements QueuedAppend, Runnable {
+/// The writes of an event loop that share one commit log record. The loop fills it, and applies and reuses it
+/// once it has been appended and, if necessary, fsynced. Until then the writes stay in their write groups, and are
+/// neither visible nor acknowledged: a reader must not see a write that `kill -9` could take back.
+final class LoopRecord implements QueuedAppend, DurabilityCallback, Runnable {
     private static final int INITIAL_WRITES = 4;
 
     /// Fewer writes have too few cache misses to overlap.
     private static final int PREFETCHED_WRITES_MIN = 4;
+
+    /// Appends on the calling thread. Leaves the record without an outcome if the log has no prepared space.
+    final Runnable directAppend = this::tryAppend;
 
     private final LogAppender appender;
     private final RecordBuffer record = new RecordBuffer();
@@ -65,7 +71,17 @@ final class LoopRecord implements QueuedAppend, Runnable {
     @Override
     public void onAppended(long at) {
         position = at;
+        appender.onAppended(this, at);
+    }
+
+    @Override
+    public void onDurable(long at) {
         appender.passBack(this);
+    }
+
+    @Override
+    public void onFailure(long at, CommitLogException met) {
+        onFailure(met);
     }
 
     @Override
@@ -77,6 +93,22 @@ final class LoopRecord implements QueuedAppend, Runnable {
     @Override
     public void run() {
         appender.onReturn(this);
+    }
+
+    private void tryAppend() {
+        try {
+            position = appender.append(record);
+        } catch (CommitLogBusyException _) {
+            position = 0;
+        } catch (RuntimeException e) {
+            failure = e;
+        } catch (Error e) {
+            failure = new IllegalStateException("Cannot append to the commit log", e);
+        }
+    }
+
+    boolean hasOutcome() {
+        return position != 0 || failure != null;
     }
 
     /// Applies or fails all writes, and empties the record.
@@ -97,12 +129,19 @@ final class LoopRecord implements QueuedAppend, Runnable {
         Arrays.fill(memtables, 0, count, null);
         Arrays.fill(callbacks, 0, count, null);
         record.clear();
+        position = 0;
         failure = null;
     }
 
     private void complete(int write) {
         Memtable memtable = memtables[write];
         WriteCallback callback = callbacks[write];
+        if (callback instanceof SyncedWrite batch) { // which applies its parts in order
+            if (write == 0 || !batch.equals(callbacks[write - 1])) {
+                batch.complete(position, failure);
+            }
+            return;
+        }
         if (failure != null) {
             memtable.group().leave();
             callback.failed(failure);

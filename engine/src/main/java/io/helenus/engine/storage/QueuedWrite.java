@@ -1,13 +1,15 @@
 package io.helenus.engine.storage;
 
 import io.helenus.commitlog.CommitLog;
+import io.helenus.commitlog.CommitLogException;
+import io.helenus.commitlog.DurabilityCallback;
 import io.helenus.commitlog.LogRecord;
 import io.helenus.commitlog.QueuedAppend;
 import io.helenus.commitlog.RecordParts;
 import io.helenus.engine.storage.mutation.WriteCallback;
 
 /// A batch that one of the commit log's agents appends as a record of its own, and then applies.
-final class QueuedWrite implements QueuedAppend {
+final class QueuedWrite implements QueuedAppend, DurabilityCallback {
     private final LoggedWrites writes;
     private final CommitLog log;
     private final WriteBatch batch;
@@ -53,7 +55,7 @@ final class QueuedWrite implements QueuedAppend {
     public void onAppended(long position) {
         batch.logged(position);
         if (isSynced) {
-            log.whenDurable(position, new SyncedWrite(batch, callback));
+            log.whenDurable(position, this);
             return;
         }
         boolean isApplied;
@@ -66,6 +68,16 @@ final class QueuedWrite implements QueuedAppend {
         if (isApplied) {
             callback.applied();
         }
+    }
+
+    @Override
+    public void onDurable(long position) {
+        new SyncedWrite(batch, callback).complete(position, null);
+    }
+
+    @Override
+    public void onFailure(long position, CommitLogException failure) {
+        onFailure(failure);
     }
 
     @Override

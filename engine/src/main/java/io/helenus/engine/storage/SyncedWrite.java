@@ -1,14 +1,12 @@
 package io.helenus.engine.storage;
 
-import io.helenus.commitlog.CommitLogException;
-import io.helenus.commitlog.DurabilityCallback;
 import io.helenus.engine.storage.mutation.WriteCallback;
 import org.jspecify.annotations.Nullable;
 
 /// A batch that is applied to its memtables after its commit log record has been fsynced. The parts are applied in
 /// order, each once the previous one is visible. The thread that applies a part continues with the next, so one thread
 /// at a time uses it.
-final class SyncedWrite implements DurabilityCallback, WriteCallback {
+final class SyncedWrite implements WriteCallback {
     private final WriteBatch batch;
     private final WriteCallback callback;
     private int next; // handed on with the part
@@ -20,8 +18,18 @@ final class SyncedWrite implements DurabilityCallback, WriteCallback {
         this.callback = callback;
     }
 
-    @Override
-    public void onDurable(long position) {
+    /// @param logFailure null if the record is durable
+    void complete(long position, @Nullable RuntimeException logFailure) {
+        if (logFailure == null) {
+            batch.logged(position);
+            applyRest();
+        } else {
+            batch.leave(0, batch.count());
+            callback.failed(logFailure);
+        }
+    }
+
+    private void applyRest() {
         while (next < batch.count()) {
             int part = next++;
             try {
@@ -42,18 +50,12 @@ final class SyncedWrite implements DurabilityCallback, WriteCallback {
 
     @Override
     public void applied() {
-        onDurable(0);
+        applyRest();
     }
 
     @Override
     public void failed(Throwable met) {
         failure = failure == null ? met : failure;
-        onDurable(0);
-    }
-
-    @Override
-    public void onFailure(long position, CommitLogException met) {
-        batch.leave(0, batch.count());
-        callback.failed(met);
+        applyRest();
     }
 }

@@ -8,7 +8,7 @@
 /// |---|---|
 /// | `StorageEngine` | entry point: opens tables and accepts writes |
 /// | `LoggedWrites`, `LogReplay` | the write path, and commit log replay at startup |
-/// | `LogAppender`, `LoopRecord`, `QueuedWrite` | pass writes to the commit log's agents, and apply them afterwards |
+/// | `LogAppender`, `LoopRecord`, `QueuedWrite` | append an event loop's writes or pass them to an agent, and apply them afterwards |
 /// | `TableStore` | entry point for one table |
 /// | `ReadView` | reads a table's memtables and SSTables |
 /// | `FlushScheduler`, `TableFlusher`, `FlushWriter` | choose tables to flush, switch memtables in order, write them |

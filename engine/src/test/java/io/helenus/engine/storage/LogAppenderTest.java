@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.helenus.commitlog.RecordTooLargeException;
 import io.helenus.engine.util.threads.CurrentLoop;
+import io.helenus.engine.util.threads.HandoffLoop;
 import io.helenus.sstable.model.ByteWriter;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -17,8 +18,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/// An event loop leaves its appends to the commit log's write agent.
+/// An event loop appends its writes itself, or leaves that to the commit log's agents.
 class LogAppenderTest {
     private final OneTable t = new OneTable(new Random(5), TestNode.smallBlocks());
     private final Queue<Runnable> loop = new ArrayDeque<>();
@@ -79,6 +82,102 @@ class LogAppenderTest {
         assertThat(t.get(1, 0) + t.get(1, 1) + t.get(1, 2)).isEqualTo("abc");
     }
 
+    private final class AppendingLoop implements HandoffLoop {
+        boolean acceptsCall = true;
+        Runnable whileBlocked = () -> {};
+
+        @Override
+        public void execute(Runnable task) {
+            loop.add(task);
+        }
+
+        @Override
+        public boolean acceptsCall() {
+            return acceptsCall;
+        }
+
+        @Override
+        public void call(Runnable call) {
+            acceptsCall = false;
+            whileBlocked.run();
+            call.run();
+            acceptsCall = true;
+        }
+    }
+
+    private AppendingLoop appendOnLoop() {
+        settle();
+        AppendingLoop appending = new AppendingLoop();
+        CurrentLoop.bind(appending);
+        return appending;
+    }
+
+    @Test
+    void aHandoffLoopNeedsTheAgentOnlyWhileItIsBlocked() throws IOException {
+        AppendingLoop appending = appendOnLoop();
+        appending.whileBlocked =
+                () -> {
+                    write("c");
+                    endTurn();
+                    assertThat(t.get(1, 1)).isEmpty();
+                };
+        write("b");
+        endTurn();
+        assertThat(outcomes)
+                .extracting(outcome -> outcome.applied)
+                .containsExactly(true, true, false);
+
+        appending.whileBlocked = () -> {};
+        write("d");
+        long _ = t.node.log().writeAgent().doWork(0);
+        endTurn();
+        assertThat(outcomes).allMatch(outcome -> outcome.applied);
+        t.node.restart();
+        assertThat(t.get(1, 1) + t.get(1, 2) + t.get(1, 3)).isEqualTo("bcd");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void syncedWritesAreCompletedByTheirLoop(boolean fails) {
+        appendOnLoop();
+        outcomes.clear();
+        for (int parts = 1; parts <= 2; parts++) {
+            WriteBatch batch = new WriteBatch();
+            for (int row = 0; row < parts; row++) {
+                batch.add(t.store(), Cql.insertMutation(1 + parts, Cql.row(row), 1, "s"));
+            }
+            outcomes.add(new TestNode.Outcome());
+            assertThat(t.node.engine().writeForced(batch, outcomes.getLast()))
+                    .isEqualTo(WriteOutcome.LATER);
+        }
+        settle();
+        t.node.mayThrow = fails;
+        t.disk.failAfter(fails ? 1 : Long.MAX_VALUE);
+        long _ = t.node.log().syncAgent().doWork(0);
+        t.disk.failAfter(Long.MAX_VALUE);
+        assertThat(t.node.log().isDurable(t.node.log().position())).isEqualTo(!fails);
+        assertThat(t.get(2, 0) + t.get(3, 0)).isEmpty();
+        assertThat(loop).as("one record for both").hasSize(1);
+
+        endTurn();
+        assertThat(outcomes).allMatch(outcome -> fails ? outcome.failure != null : outcome.applied);
+        assertThat(t.get(2, 0) + t.get(3, 0) + t.get(3, 1)).isEqualTo(fails ? "" : "sss");
+        t.flush();
+    }
+
+    @Test
+    void aFailedAppendOnTheLoopFailsTheWrite() {
+        appendOnLoop();
+        write("b");
+        t.node.mayThrow = true;
+        t.disk.failAfter(0);
+        endTurn();
+        t.disk.failAfter(Long.MAX_VALUE);
+        assertThat(outcomes.getLast().failure).isNotNull();
+        assertThat(t.get(1, 1)).isEmpty();
+        t.flush();
+    }
+
     @Test
     void aFlushWaitsForDeferredWrites() throws IOException {
         var flushed = t.store().flush();
@@ -97,8 +196,12 @@ class LogAppenderTest {
         assertThat(t.get(1, 0) + t.get(1, 1)).isEqualTo("ab");
     }
 
-    @Test
-    void batchesBeyondTheSegmentWaitForTheNextOne() throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void batchesBeyondTheSegmentWaitForTheNextOne(boolean onLoop) throws IOException {
+        if (onLoop) {
+            appendOnLoop();
+        }
         String value = "x".repeat(900);
         for (int i = 0; i < 90; i++) {
             write(value);

@@ -7,6 +7,7 @@ import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.server.transport.EventLoops;
 import io.helenus.engine.server.transport.TransportOptions;
 import io.helenus.engine.util.clock.MonotonicClock;
+import io.helenus.engine.util.loop.HandoffMonitor;
 import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.Future;
 import java.io.IOException;
@@ -22,12 +23,14 @@ public final class NodeLoops implements AutoCloseable {
 
     private final TransportOptions options;
     private final LoopWatchdog watchdog;
+    private final HandoffMonitor handoffs;
     private volatile @Nullable EventLoops loops; // written under the lock
 
     public NodeLoops(TransportOptions options, MonotonicClock nanoTime) {
         this.options = options;
         // Not a warning: a busy host, or loading classes after a start, also stalls a loop.
         watchdog = new LoopWatchdog(nanoTime, LOG::info);
+        handoffs = new HandoffMonitor(nanoTime, NodeThreads.factory("helenus-handoff"));
     }
 
     public LoopWatchdog watchdog() {
@@ -43,7 +46,8 @@ public final class NodeLoops implements AutoCloseable {
                             options.transport(),
                             options.loops(),
                             NodeThreads.latencySensitive("helenus-loop"),
-                            handlers -> watchdog.watch(handlers));
+                            handlers -> watchdog.watch(handlers),
+                            handoffs);
             loops = present;
         }
         return present;
@@ -99,5 +103,6 @@ public final class NodeLoops implements AutoCloseable {
         if (loops != null) {
             loops.close();
         }
+        handoffs.close();
     }
 }

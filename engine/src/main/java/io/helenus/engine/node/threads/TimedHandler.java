@@ -45,6 +45,9 @@ final class TimedHandler implements IoHandler, IoHandlerContext {
     @Override
     public int run(IoHandlerContext ofLoop) {
         context = ofLoop;
+        if (!Thread.currentThread().equals(thread)) { // to or from the loop's standby thread
+            thread = Thread.currentThread();
+        }
         endTurn();
         int handled = handler.run(this);
         beginTurn(); // if no socket was ready; the loop's tasks follow

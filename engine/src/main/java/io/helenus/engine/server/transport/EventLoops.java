@@ -1,5 +1,6 @@
 package io.helenus.engine.server.transport;
 
+import io.helenus.engine.util.loop.HandoffMonitor;
 import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.util.concurrent.EventExecutor;
@@ -37,15 +38,18 @@ public final class EventLoops implements AutoCloseable {
     /// @throws IOException if that does not work on this machine
     public static EventLoops start(IoTransport wanted, int count, ThreadFactory threads)
             throws IOException {
-        return start(wanted, count, threads, UnaryOperator.identity());
+        return start(wanted, count, threads, UnaryOperator.identity(), null);
     }
 
     /// The same, with a wrapper around the transport's handlers.
+    ///
+    /// @param monitor null for loops without a standby thread. An io_uring belongs to one thread, so its loops have none
     public static EventLoops start(
             IoTransport wanted,
             int count,
             ThreadFactory threads,
-            UnaryOperator<IoHandlerFactory> wrapper)
+            UnaryOperator<IoHandlerFactory> wrapper,
+            @Nullable HandoffMonitor monitor)
             throws IOException {
         Throwable reason = null;
         for (IoTransport candidate : wanted.candidates()) {
@@ -54,9 +58,11 @@ public final class EventLoops implements AutoCloseable {
                 continue;
             }
             try {
+                IoHandlerFactory handlers = wrapper.apply(candidate.handlers());
                 return new EventLoops(
-                        new MultiThreadIoEventLoopGroup(
-                                count, threads, wrapper.apply(candidate.handlers())),
+                        monitor == null || candidate == IoTransport.IO_URING
+                                ? new MultiThreadIoEventLoopGroup(count, threads, handlers)
+                                : monitor.newGroup(count, threads, handlers),
                         candidate);
             } catch (RuntimeException | LinkageError e) {
                 LOG.warn("There are no event loops of kind {}", candidate, e);

@@ -6,6 +6,7 @@ import io.helenus.engine.query.Request;
 import io.helenus.engine.query.SharedReads;
 import io.helenus.engine.server.transport.protocol.BodyReader;
 import io.helenus.engine.util.budget.LoopAccount;
+import io.helenus.engine.util.loop.HandoffEventLoop;
 import io.helenus.engine.util.throttle.LatencyCounts;
 import io.helenus.sstable.model.ByteWriter;
 import io.netty.channel.EventLoop;
@@ -43,7 +44,7 @@ final class LoopState {
     final PageBuffer pages;
 
     final Request request = new Request();
-    final LoopAccount account = new LoopAccount();
+    final LoopAccount account;
     final SharedReads sharedReads = new SharedReads();
     final BodyReader reader = new BodyReader();
     final ByteWriter prefix = new ByteWriter(64);
@@ -90,6 +91,7 @@ final class LoopState {
         this.index = index;
         this.shared = shared;
         this.eventLoop = eventLoop;
+        account = eventLoop instanceof HandoffEventLoop loop ? loop.account() : new LoopAccount();
         dispatcher = new Dispatcher(this);
         pages = new PageBuffer(eventLoop);
     }

@@ -37,7 +37,7 @@ class LoopWatchdogTest {
 
     private EventLoops start(IoTransport transport) throws IOException {
         assumeTrue(transport.isAvailable());
-        return EventLoops.start(transport, 1, NodeThreads.factory("loop"), watchdog::watch);
+        return EventLoops.start(transport, 1, NodeThreads.factory("loop"), watchdog::watch, null);
     }
 
     private void waitForDisk() {

@@ -11,12 +11,12 @@ import io.helenus.sstable.codec.DictionaryTrainer;
 import io.helenus.test.simulation.machine.disk.Disk;
 import io.helenus.test.simulation.machine.disk.SimulatedFileSystem;
 import io.helenus.test.simulation.machine.network.SimulatedChannel;
+import io.helenus.test.simulation.machine.network.SimulatedPoller;
 import io.helenus.test.simulation.machine.network.SimulatedServerChannel;
 import io.helenus.test.simulation.machine.network.SocketStream;
 import io.netty.channel.Channel;
 import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.ServerChannel;
-import io.netty.channel.local.LocalIoHandler;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -281,7 +281,7 @@ public final class SystemCalls extends JdkCalls {
 
     @Replaces("io/helenus/engine/server/transport/IoTransport.handlers")
     public static IoHandlerFactory handlers(IoTransport transport) {
-        return LocalIoHandler.newFactory();
+        return SimulatedPoller::new;
     }
 
     /// The watchdog would only add wakeups to every run.

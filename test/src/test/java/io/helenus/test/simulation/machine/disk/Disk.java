@@ -4,6 +4,8 @@ import static io.helenus.test.simulation.machine.World.MICRO;
 import static io.helenus.test.simulation.machine.World.MILLI;
 import static io.helenus.test.simulation.machine.World.SECOND;
 
+import io.helenus.engine.util.loop.HandoffEventLoop;
+import io.helenus.engine.util.threads.CurrentLoop;
 import io.helenus.test.simulation.machine.Chance;
 import io.helenus.test.simulation.machine.Host;
 import io.helenus.test.simulation.machine.SystemCalls;
@@ -236,14 +238,18 @@ public final class Disk {
         return entries;
     }
 
-    /// Waits while the disk hangs. Any operation may, so one on an event loop fails the run.
+    /// Waits while the disk hangs. Any operation may, so one by a thread that owns an event loop fails the run.
     void awaitResponsive(Path name) {
-        if (Thread.currentThread().getName().startsWith("helenus-loop")) {
+        if (Thread.currentThread().getName().startsWith("helenus-loop") && !isInHandoffCall()) {
             world.fail(new AssertionError("An event loop accesses " + name));
         }
         while (isHung) {
             world.sleep(10 * MILLI);
         }
+    }
+
+    private static boolean isInHandoffCall() {
+        return CurrentLoop.executor() instanceof HandoffEventLoop loop && !loop.inEventLoop();
     }
 
     /// The latency and the failure of any operation.

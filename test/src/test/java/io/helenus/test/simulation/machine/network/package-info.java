@@ -4,7 +4,7 @@
 /// |---|---|
 /// | `Network` | listeners, latency and partitions |
 /// | `SimulatedSocket` | one end of a connection: ordered bytes, retransmitted across a partition. Its buffers have no bound |
-/// | `SimulatedChannel`, `SimulatedServerChannel` | sockets for Netty |
+/// | `SimulatedChannel`, `SimulatedServerChannel`, `SimulatedPoller` | sockets for Netty |
 /// | `SocketStream` | a blocking socket for clients |
 /// | `FrameSplitter`, `MessageFilter` | find the internode messages in a connection, to drop, delay or observe them |
 @NullMarked
