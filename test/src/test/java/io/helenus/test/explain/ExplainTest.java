@@ -198,12 +198,12 @@ final class ExplainTest {
 
     @Test
     void analyzesAllPagesOfAPreparedStatement() {
-        fillQueue(1, 130, 120);
+        fillQueue(1, 130);
         PreparedStatement prepared =
                 app.prepare(
                         "EXPLAIN ANALYZE SELECT v FROM queue WHERE k = :k AND v < :v ALLOW FILTERING");
 
-        Plan plan = Plan.of(app.execute(prepared.bind(1, 125).setPageSize(2)));
+        Plan plan = Plan.of(app.execute(prepared.bind(1, 65).setPageSize(2)));
 
         assertThat(prepared.getPartitionKeyIndices()).containsExactly(0);
         assertThat(plan.details("total")).containsExactly("3 pages");
@@ -217,7 +217,7 @@ final class ExplainTest {
 
     @Test
     void reportsWhatAFailedReadScanned() {
-        fillQueue(2, 200, 200);
+        fillQueue(2, 200);
 
         Plan plan = explain("ANALYZE SELECT * FROM queue WHERE k = 2");
 
@@ -240,11 +240,12 @@ final class ExplainTest {
                 .isOne();
     }
 
-    private static void fillQueue(int key, int rows, int deleted) {
+    /// Every 13th row is live, because reads skip longer runs of tombstones.
+    private static void fillQueue(int key, int rows) {
         StringBuilder batch = new StringBuilder("BEGIN UNLOGGED BATCH ");
         for (int c = 0; c < rows; c++) {
             batch.append(
-                    c < deleted
+                    c % 13 < 12
                             ? "DELETE FROM ks.queue WHERE k = %d AND c = %d;".formatted(key, c)
                             : "INSERT INTO ks.queue (k, c, v) VALUES (%d, %d, %d);"
                                     .formatted(key, c, c));

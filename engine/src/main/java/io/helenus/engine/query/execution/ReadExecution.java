@@ -182,6 +182,9 @@ public final class ReadExecution {
             request.begunMicros = begun;
             return Outcome.NEEDS_IO;
         }
+        if (worker.reads.uses(Shortcut.SKIP_TOMBSTONES)) {
+            worker.select.skipTombstones();
+        }
         if (worker.reads.uses(Shortcut.SKIP_UNSELECTED)) {
             worker.select.skipUnselected();
         }
@@ -266,6 +269,7 @@ public final class ReadExecution {
         } catch (UnknownLivenessException e) {
             worker.select.discardGroup();
             var _ = worker.select.begin(read.plan(), request, read.table(), ioAllowed);
+            worker.select.skipTombstones();
             return worker.select.execute(rows, body);
         } catch (BlockNotCachedException e) {
             // The rows before the missing block are kept.

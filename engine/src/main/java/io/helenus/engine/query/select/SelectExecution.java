@@ -43,6 +43,7 @@ public final class SelectExecution {
     private final Workspace workspace;
     private final RowReader reader = new RowReader(Charge.peakOf("the collections of a row"));
     private final ReadBudget budget = new ReadBudget();
+    private final Runnable pause = budget::checkpoint;
     private final ReadGuard guard;
     private final PageWriter page;
     private final SelectValues values;
@@ -172,6 +173,18 @@ public final class SelectExecution {
                         && where.extended() == null
                         && commands.positions() == null;
         return takesEveryRow ? values.perPartitionLimit() : Integer.MAX_VALUE;
+    }
+
+    /// Lets the command of [#begin] omit long runs of dead rows.
+    public void skipTombstones() {
+        SelectPlan selectPlan = Objects.requireNonNull(plan);
+        if (!selectPlan.simpleRow() && !selectPlan.where().clustering().isRows()) {
+            commands.command()
+                    .skipTombstones(
+                            workspace.evaluation.nowSeconds(),
+                            selectPlan.fetched().deciding(),
+                            pause);
+        }
     }
 
     /// Lets the command of [#begin] seek past the elements and rows that the result does not need.

@@ -4,6 +4,7 @@ import io.helenus.engine.cluster.placement.ReplicatedTable;
 import io.helenus.engine.replication.replica.protocol.KeyRange;
 import io.helenus.engine.storage.index.format.IndexSearch;
 import io.helenus.engine.storage.selection.RowSelection;
+import io.helenus.engine.storage.tombstone.TombstoneRules;
 import io.helenus.engine.util.Preconditions;
 import io.helenus.gossip.ring.Murmur3Token;
 import io.helenus.sstable.model.ByteWriter;
@@ -38,6 +39,8 @@ public final class ReadCommand {
     private int @Nullable [] columns;
     private @Nullable BitSet unneeded;
     private @Nullable RowSelection selection;
+    private @Nullable TombstoneRules tombstones;
+    private Runnable pause = () -> {};
     private Kind kind = Kind.ROW;
     private boolean reversed;
     private int expiredSecondsKept;
@@ -59,6 +62,7 @@ public final class ReadCommand {
         columns = wantedColumns;
         unneeded = null;
         selection = null;
+        tombstones = null;
         reversed = false;
         expiredSecondsKept = 0;
         partitionKeys = null;
@@ -104,6 +108,26 @@ public final class ReadCommand {
     /// @param selected null for everything
     public void select(@Nullable RowSelection selected) {
         selection = selected;
+    }
+
+    /// Lets the read of a slice omit long runs of dead rows. Only for a reader that ignores tombstones.
+    ///
+    /// @param deciding see [TombstoneRules#deciding]
+    /// @param onLongRun called now and then while this thread decodes such a run, unless it is an event loop; may throw
+    public void skipTombstones(long nowSeconds, int deciding, Runnable onLongRun) {
+        if (kind == Kind.PARTITIONS) {
+            tombstones = TombstoneRules.ofOneReplica(nowSeconds, deciding);
+            pause = onLongRun;
+        }
+    }
+
+    /// Null if the reader needs all tombstones.
+    @Nullable TombstoneRules tombstones() {
+        return tombstones;
+    }
+
+    Runnable pause() {
+        return pause;
     }
 
     public @Nullable RowSelection selection() {
@@ -326,6 +350,7 @@ public final class ReadCommand {
         copy.key.writeBytes(key.array(), 0, key.length());
         copy.endKey = endKey;
         copy.selection = selection;
+        copy.tombstones = tombstones;
         copy.resumedPartition = resumedPartition;
         return copy;
     }

@@ -19,6 +19,7 @@ import io.helenus.engine.storage.search.IndexReads;
 import io.helenus.engine.storage.search.NarrowedCursor;
 import io.helenus.engine.storage.search.SearchPlan;
 import io.helenus.engine.storage.search.SearchScope;
+import io.helenus.engine.storage.tombstone.TombstoneRules;
 import io.helenus.engine.util.Preconditions;
 import io.helenus.engine.util.shortcut.Shortcut;
 import io.helenus.sstable.file.ReadMode;
@@ -300,8 +301,15 @@ public final class ReadExecutor implements AutoCloseable {
                 end.writeBytes(positions.end());
                 return narrowed(start.toArray(), end.toArray(), false);
             }
-            return cursor(
-                    prefix, prefix.length(), positions.start(), positions.end(), wanted.reversed());
+            RowCursor all =
+                    cursor(
+                            prefix,
+                            prefix.length(),
+                            positions.start(),
+                            positions.end(),
+                            wanted.reversed());
+            TombstoneRules rules = wanted.tombstones();
+            return rules == null ? all : view().skipTombstones(all, rules, null, wanted.pause());
         }
 
         private RowCursor cursor(

@@ -8,9 +8,11 @@ import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.replication.replica.protocol.GracePeriod;
 import io.helenus.engine.replication.replica.protocol.KeyRange;
 import io.helenus.engine.replication.replica.protocol.ReadRequest;
+import io.helenus.engine.replication.replica.protocol.TombstoneGaps;
 import io.helenus.engine.replication.request.ReplicaClient;
 import io.helenus.engine.replication.request.ResponseWaiter;
 import io.helenus.engine.storage.selection.RowSelection;
+import io.helenus.engine.storage.tombstone.TombstoneRules;
 import io.helenus.engine.util.budget.Charge;
 import io.helenus.sstable.model.BlockNotCachedException;
 import java.util.BitSet;
@@ -48,6 +50,7 @@ final class ReplicaReads implements ReplicaIndexScan.Rounds {
     private @Nullable ReadProfile profile;
     private @Nullable BitSet unneeded; // null once projected responses have differed
     private @Nullable RowSelection selection; // likewise
+    private @Nullable TombstoneGaps gaps;
 
     ReplicaReads(
             ReplicaClient calls,
@@ -70,6 +73,11 @@ final class ReplicaReads implements ReplicaIndexScan.Rounds {
                         : configured;
         unneeded = command.unneeded();
         selection = command.selection();
+        // Replicas decide expiry by this clock, and a request may have set an earlier time.
+        TombstoneRules rules = command.tombstones();
+        if (rules != null && rules.nowSeconds() >= grace.nowSeconds() - 1) {
+            gaps = new TombstoneGaps(rules.deciding(), rules.shownRows());
+        }
         rowsMax = command.rowsMax();
     }
 
@@ -128,6 +136,9 @@ final class ReplicaReads implements ReplicaIndexScan.Rounds {
         if (unneeded != null && allLive(replicas, calls::canProject)) {
             question = question.omitting(unneeded);
         }
+        if (gaps != null && allLive(replicas, calls::canSelect)) {
+            question = question.withGaps(gaps);
+        }
         if (selection != null && allLive(replicas, calls::canSelect)) {
             question = question.selecting(selection);
         }
@@ -184,6 +195,11 @@ final class ReplicaReads implements ReplicaIndexScan.Rounds {
         if (isCharged) {
             charge(2 * round.responseBytes()); // with the copy of the current row
         }
+        GapComparison comparison = GapComparison.of(result);
+        if (comparison != null) {
+            result = comparison.agreed();
+            gaps = gaps != null && comparison.differsAtFirstSpan() ? gaps.showingMore() : gaps;
+        }
         boolean mayLackTombstones =
                 command.table().purgesAfterRepair() && !result.question().grace().isEndless();
         boolean hasOmissions = round.hasOmissions();
@@ -191,13 +207,19 @@ final class ReplicaReads implements ReplicaIndexScan.Rounds {
         if (result.answers().size() == 1 || !compares) {
             return result;
         }
-        List<ReplicaDiff.Missing> missing =
-                new ReplicaDiff(command.table().incarnation()).compare(result);
+        List<ReplicaDiff.Missing> missing = differences(result);
         if (missing.isEmpty()) {
-            haveAgreed = true;
+            haveAgreed = comparison == null || !comparison.differs();
             return result;
         }
         requireTime();
+        // A request for all tombstones should not cover a long run, of which each replica may have
+        // purged another part.
+        ReadRound.Result agreed =
+                comparison != null && mayLackTombstones ? comparison.beforeLastSpan() : null;
+        if (agreed != null && differences(agreed).isEmpty()) {
+            return agreed;
+        }
         if (hasOmissions || mayLackTombstones) {
             // Read repair needs the omitted values, and an omitted element may keep a row alive.
             // The row that one replica seems to miss may be deleted there by an omitted tombstone.
@@ -216,6 +238,10 @@ final class ReplicaReads implements ReplicaIndexScan.Rounds {
         new BlockingReadRepair(calls, command.table(), level, waiting)
                 .repair(missing, round.replicas(), result.from());
         return result;
+    }
+
+    private List<ReplicaDiff.Missing> differences(ReadRound.Result result) {
+        return new ReplicaDiff(command.table().incarnation()).compare(result);
     }
 
     @Override

@@ -17,6 +17,7 @@
 /// | `SearchUnion`, `UnitedPositions` | the branches of an OR; replicas see only ordinary searches |
 /// | `StaleVectors` | outdated candidates of a vector search, which make the coordinator request more |
 /// | `ReadProfile` | what each replica did, for `EXPLAIN ANALYZE` |
+/// | `GapComparison` | ends the responses where the digests of their omitted tombstones differ |
 /// | `ReplicaDiff`, `ReversedEntries` | compute the mutations that each replica is missing |
 /// | `BlockingReadRepair`, `RepairRound` | send those mutations and wait for the acknowledgements |
 ///

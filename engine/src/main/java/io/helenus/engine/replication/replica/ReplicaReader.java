@@ -7,6 +7,7 @@ import io.helenus.engine.replication.replica.protocol.ReadResponseWriter;
 import io.helenus.engine.replication.replica.protocol.RequestDroppedException;
 import io.helenus.engine.replication.replica.protocol.ReversePurge;
 import io.helenus.engine.replication.replica.protocol.SSTableTrailer;
+import io.helenus.engine.replication.replica.protocol.TombstoneGaps;
 import io.helenus.engine.replication.replica.protocol.UnknownTableException;
 import io.helenus.engine.storage.ReadContext;
 import io.helenus.engine.storage.ReadView;
@@ -14,6 +15,7 @@ import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.budget.Job;
 import io.helenus.engine.storage.selection.UnknownLivenessException;
+import io.helenus.engine.storage.tombstone.TombstoneRules;
 import io.helenus.engine.util.metrics.Counts;
 import io.helenus.engine.util.metrics.Measure;
 import io.helenus.engine.util.threads.ThreadStripes;
@@ -94,7 +96,7 @@ public final class ReplicaReader {
         }
         ByteWriter answer = new ByteWriter(256);
         try {
-            if (answer(question, false, answer)) {
+            if (answer(question, asker, false, answer)) {
                 asker.answered(answer);
                 return;
             }
@@ -121,7 +123,7 @@ public final class ReplicaReader {
         }
         ByteWriter answer = new ByteWriter(256);
         try {
-            boolean _ = answer(question, true, answer);
+            boolean _ = answer(question, asker, true, answer);
         } catch (RuntimeException e) {
             asker.failed(e);
             return;
@@ -130,18 +132,22 @@ public final class ReplicaReader {
     }
 
     /// @return false if it takes a disk, or too long, and may not
-    private boolean answer(ReadRequest question, boolean mayWait, ByteWriter out) {
+    private boolean answer(ReadRequest question, Requester asker, boolean mayWait, ByteWriter out) {
         ResponseProjection projection = new ResponseProjection(question);
         try {
-            return answer(question, projection, mayWait, out);
+            return answer(question, asker, projection, mayWait, out);
         } catch (UnknownLivenessException e) {
             projection.stopSkippingInReverse();
-            return answer(question, projection, mayWait, out.clear());
+            return answer(question, asker, projection, mayWait, out.clear());
         }
     }
 
     private boolean answer(
-            ReadRequest question, ResponseProjection projection, boolean mayWait, ByteWriter out) {
+            ReadRequest question,
+            Requester asker,
+            ResponseProjection projection,
+            boolean mayWait,
+            ByteWriter out) {
         TableStore table = storage.table(question.table());
         if (table == null) {
             throw new UnknownTableException(question.table());
@@ -149,6 +155,8 @@ public final class ReplicaReader {
         Buffers buffers = takeBuffers(mayWait);
         Set<Long> generations = question.profiled() ? new HashSet<>() : null;
         buffers.context.collectGenerations(generations);
+        TombstoneGaps gaps = question.gaps();
+        TombstoneRules rules = gaps == null ? null : gaps.rules(question.grace());
         BooleanSupplier hasReadEnough = projection::hasReadEnough;
         try (ReadView view = table.read(buffers.context);
                 ReplicaSearches searches = ReplicaSearches.of(view, question, mayWait)) {
@@ -159,11 +167,19 @@ public final class ReplicaReader {
                 if ((left <= 0 || hasReadEnough.getAsBoolean()) && out.length() > 0) {
                     break; // who asked goes on here
                 }
+                ByteWriter digests = buffers.writer.expectGaps(range.search == null ? rules : null);
                 if (searches != null && range.search != null) {
                     searches.write(range, buffers.writer, left, out);
                     continue;
                 }
-                try (RowCursor cursor = open(view, range, question.grace(), projection, mayWait)) {
+                RowCursor merged = open(view, range, mayWait);
+                if (rules != null) {
+                    merged =
+                            view.skipTombstones(
+                                    merged, rules, digests, () -> requireWaiting(asker));
+                }
+                try (RowCursor cursor =
+                        purged(projection.apply(merged, range), range, question.grace())) {
                     int rows =
                             buffers.writer.write(
                                     cursor,
@@ -220,12 +236,7 @@ public final class ReplicaReader {
         return known == null ? new Buffers(storage) : known;
     }
 
-    private static RowCursor open(
-            ReadView view,
-            KeyRange range,
-            GracePeriod grace,
-            ResponseProjection projection,
-            boolean mayWait) {
+    private static RowCursor open(ReadView view, KeyRange range, boolean mayWait) {
         byte[] start = range.startOfRow();
         RowCursor all =
                 view.cursor(
@@ -237,10 +248,17 @@ public final class ReplicaReader {
                         range.end.length,
                         range.reversed,
                         mode(range, mayWait));
-        if (range.rowBytes > 0) {
-            all = restOfRow(all, range);
+        return range.rowBytes > 0 ? restOfRow(all, range) : all;
+    }
+
+    /// The spans that have been decoded stay cached, so a retry gets further.
+    private static void requireWaiting(Requester requester) {
+        if (requester.isExpired()) {
+            throw RequestDroppedException.expired();
         }
-        all = projection.apply(all, range);
+    }
+
+    private static RowCursor purged(RowCursor all, KeyRange range, GracePeriod grace) {
         if (grace.isEndless()) {
             return all;
         }

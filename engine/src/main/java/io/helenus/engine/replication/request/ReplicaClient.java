@@ -209,23 +209,25 @@ public final class ReplicaClient {
         return node.isSelf() || messenger.versionOf(node.endpoint()) >= MessagingVersion.V5;
     }
 
-    /// Whether a replica can serve a read with a selection.
+    /// Whether a replica can serve a read with a selection or with gaps.
     public boolean canSelect(ReplicaNode node) {
         return node.isSelf() || messenger.versionOf(node.endpoint()) >= MessagingVersion.V9;
     }
 
-    /// The read without the projection or selection that the replica cannot serve.
+    /// The read without the projection, selection or gaps that the replica cannot serve.
     public ReadRequest adapt(ReadRequest read, ReplicaNode node) {
-        if (read.unneeded() == null || canSelect(node)) {
+        if ((read.unneeded() == null && read.gaps() == null) || canSelect(node)) {
             return read;
         }
-        return read.omitting(canProject(node) ? read.unneeded() : null);
+        return read.omitting(canProject(node) ? read.unneeded() : null).withGaps(null);
     }
 
     /// Sends a read that has been [adapted][#adapt], and is profiled only if the replica [#canProfile].
     public void read(
             ReplicaNode from, ReadRequest read, long timeoutNanos, ResponseHandler handler) {
-        if (read.selection() != null || read.endsWithRing() && canSelect(from)) {
+        if (read.selection() != null
+                || read.gaps() != null
+                || read.endsWithRing() && canSelect(from)) {
             request(
                     from.endpoint(),
                     Verb.READ,

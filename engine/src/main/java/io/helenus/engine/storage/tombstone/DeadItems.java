@@ -30,7 +30,7 @@ public final class DeadItems {
     boolean hidesRow;
 
     /// A quick test that most live rows pass.
-    static boolean isPlainRow(RowCursor item, TombstoneRules rules) {
+    public static boolean isPlainRow(RowCursor item, TombstoneRules rules) {
         return item.valueArray()[item.valueOffset()] == Cells.ROW_LIVENESS
                 && rules.deciding() == RowReader.ALL;
     }

@@ -60,7 +60,8 @@ public record ReadRequest(
         List<KeyRange> ranges,
         boolean profiled,
         @Nullable BitSet unneeded,
-        @Nullable RowSelection selection) {
+        @Nullable RowSelection selection,
+        @Nullable TombstoneGaps gaps) {
     private static final int PROJECTED = Integer.MIN_VALUE;
     private static final int PROFILED = Integer.MIN_VALUE;
     private static final int DESCENDING = 1;
@@ -77,25 +78,33 @@ public record ReadRequest(
 
     public ReadRequest(
             UUID table, int rowsMax, int bytesMax, GracePeriod grace, List<KeyRange> ranges) {
-        this(table, rowsMax, bytesMax, grace, ranges, false, null, null);
+        this(table, rowsMax, bytesMax, grace, ranges, false, null, null, null);
     }
 
     public ReadRequest asProfiled() {
-        return new ReadRequest(table, rowsMax, bytesMax, grace, ranges, true, unneeded, selection);
+        return new ReadRequest(
+                table, rowsMax, bytesMax, grace, ranges, true, unneeded, selection, gaps);
     }
 
     /// A request without a selection.
     ///
     /// @param columns see [#unneeded]; must not be modified
     public ReadRequest omitting(@Nullable BitSet columns) {
-        return new ReadRequest(table, rowsMax, bytesMax, grace, ranges, profiled, columns, null);
+        return new ReadRequest(
+                table, rowsMax, bytesMax, grace, ranges, profiled, columns, null, gaps);
     }
 
     /// A projected request with a selection, which needs internode version 9.
     public ReadRequest selecting(RowSelection selected) {
         BitSet columns = unneeded == null ? new BitSet(0) : unneeded;
         return new ReadRequest(
-                table, rowsMax, bytesMax, grace, ranges, profiled, columns, selected);
+                table, rowsMax, bytesMax, grace, ranges, profiled, columns, selected, gaps);
+    }
+
+    /// @param allowed null to get all tombstones
+    public ReadRequest withGaps(@Nullable TombstoneGaps allowed) {
+        return new ReadRequest(
+                table, rowsMax, bytesMax, grace, ranges, profiled, unneeded, selection, allowed);
     }
 
     public boolean endsWithRing() {
@@ -119,6 +128,9 @@ public record ReadRequest(
         }
         if (selection != null) {
             write(selection, out);
+        }
+        if (gaps != null) {
+            gaps.write(out);
         }
         for (KeyRange range : ranges) {
             IndexSearch search = range.search;
@@ -198,6 +210,7 @@ public record ReadRequest(
         GracePeriod grace = new GracePeriod(Integer.toUnsignedLong(in.getInt()), in.getInt());
         BitSet unneeded = (bytesMax & PROJECTED) == 0 ? null : BitSet.valueOf(bytes(in));
         RowSelection selection = unneeded == null ? null : readSelection(in);
+        TombstoneGaps gaps = TombstoneGaps.read(in);
         List<KeyRange> ranges = new ArrayList<>();
         while (in.hasRemaining()) {
             int flags = in.get();
@@ -216,7 +229,8 @@ public record ReadRequest(
                 ranges,
                 (rows & PROFILED) != 0,
                 unneeded,
-                selection);
+                selection,
+                gaps);
     }
 
     private static int rowBytes(ByteBuffer in, byte[] start) {

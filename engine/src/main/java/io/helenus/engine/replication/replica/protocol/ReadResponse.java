@@ -1,7 +1,10 @@
 package io.helenus.engine.replication.replica.protocol;
 
+import io.helenus.engine.storage.tombstone.GapDigests;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// The response of one replica to a [ReadRequest] (format: see the package). Immutable.
@@ -42,7 +45,7 @@ public final class ReadResponse {
 
     /// Where the part ends that begins with its length.
     private int part(int at, int limit) {
-        int length = limit - at < Integer.BYTES ? -1 : ByteWriter.getInt(array, at);
+        int length = limit - at < Integer.BYTES ? -1 : partLength(at);
         if (length < 0 || length > limit - at - Integer.BYTES) {
             throw new ReplicaFormatException(
                     "Read response has a part of %s bytes at byte %s of %s"
@@ -51,11 +54,15 @@ public final class ReadResponse {
         return at + Integer.BYTES + length;
     }
 
+    private int partLength(int at) {
+        return ByteWriter.getInt(array, at) & ~ReadResponseWriter.HAS_GAPS;
+    }
+
     private void checkRest(int length, int end) {
         if (length == 0) {
             return;
         }
-        int keyBytes = length - Integer.BYTES;
+        int keyBytes = Math.max(0, length) - Integer.BYTES;
         int rowBytes = keyBytes > 0 ? ByteWriter.getInt(array, end - Integer.BYTES) : -1;
         if (rowBytes < 0 || rowBytes >= keyBytes) {
             throw new ReplicaFormatException(
@@ -77,8 +84,42 @@ public final class ReadResponse {
     /// @param reversed direction of the range
     public ReadResponseCursor open(int section, boolean reversed) {
         int at = sections[section];
-        return new ReadResponseCursor(
-                array, at + Integer.BYTES, ByteWriter.getInt(array, at), reversed);
+        return new ReadResponseCursor(array, at + Integer.BYTES, partLength(at), reversed);
+    }
+
+    /// Whether the replica has replaced tombstones by digests.
+    public boolean hasGaps() {
+        boolean has = false;
+        for (int section = 0; section < sections(); section++) {
+            has |= hasGaps(section);
+        }
+        return has;
+    }
+
+    private boolean hasGaps(int section) {
+        return (ByteWriter.getInt(array, sections[section]) & ReadResponseWriter.HAS_GAPS) != 0;
+    }
+
+    public List<GapDigests.Digest> gaps(int section) {
+        if (!hasGaps(section)) {
+            return List.of();
+        }
+        int end = part(sections[section], array.length) - Integer.BYTES;
+        try {
+            int length = Objects.checkIndex(ByteWriter.getInt(array, end), end - sections[section]);
+            return GapDigests.read(array, end - length, end);
+        } catch (IndexOutOfBoundsException e) {
+            throw new ReplicaFormatException("Read response is truncated in its gaps", e);
+        }
+    }
+
+    /// A copy in which a range ends early, at a bound.
+    public ReadResponse withRest(int section, byte[] key) {
+        ByteWriter out = new ByteWriter(length() + key.length + Integer.BYTES);
+        out.writeBytes(array, sections[0], part(sections[section], array.length) - sections[0]);
+        ReadResponseWriter.rest(key, 0, key.length, 0, out);
+        out.writeBytes(array, sections[section + 1], sections[sections()] - sections[section + 1]);
+        return new ReadResponse(out.array(), 0, out.length(), sections());
     }
 
     /// Where the rest of a range begins or, in reverse, before which key; null if all of it is here.

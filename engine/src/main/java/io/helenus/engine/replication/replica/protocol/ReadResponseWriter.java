@@ -1,10 +1,13 @@
 package io.helenus.engine.replication.replica.protocol;
 
+import io.helenus.engine.storage.tombstone.DeadItems;
+import io.helenus.engine.storage.tombstone.TombstoneRules;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowCursor.Kind;
 import java.util.Arrays;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /// Encodes the output of cursors as a read response (format: see the package). Reused; one thread.
 public final class ReadResponseWriter {
@@ -15,6 +18,9 @@ public final class ReadResponseWriter {
     static final int BOUNDARY = 4;
     static final int BEGIN = 5;
     static final int DELETION = 0x80;
+
+    /// In the length of a section's items.
+    static final int HAS_GAPS = Integer.MIN_VALUE;
 
     /// Says that there is more than was written.
     public static final int CUT_SHORT = -1;
@@ -27,10 +33,21 @@ public final class ReadResponseWriter {
     private final ByteWriter row = new ByteWriter(256); // of its row; empty after a boundary
     private long deletedTo;
     private int deletionTime;
+    private @Nullable TombstoneRules rules;
+    private final ByteWriter gapDigests = new ByteWriter(0);
 
     /// @param answerBytesMax beyond which an answer is not made longer to finish a row
     public ReadResponseWriter(int answerBytesMax) {
         this.answerBytesMax = answerBytesMax;
+    }
+
+    /// Makes the next section count only live rows, and end with the digests of its gaps.
+    ///
+    /// @param applied null for a section without gaps
+    /// @return where the cursor writes these digests
+    public ByteWriter expectGaps(@Nullable TombstoneRules applied) {
+        rules = applied;
+        return gapDigests.clear();
     }
 
     /// Writes a section with all that a cursor has, or as much as the limits allow.
@@ -61,6 +78,8 @@ public final class ReadResponseWriter {
         deletionTime = 0;
         int rows = 0;
         int rowAt = FIRST;
+        boolean isRowCounted = false;
+        DeadItems dead = null;
         Kind kind = cursor.next();
         if (cursor.beforeTimestamp() != RowCursor.NO_DELETION) {
             kind(BEGIN, cursor.beforeTimestamp(), cursor.beforeDeletionTime(), out);
@@ -75,7 +94,7 @@ public final class ReadResponseWriter {
                 break;
             }
             if (isNewRow) {
-                rows++;
+                isRowCounted = false;
                 rowAt = lengthAt == 0 && last.length() == 0 ? FIRST : out.length();
                 row.clear();
                 row.writeBytes(cursor.keyArray(), cursor.keyOffset(), rowLength(cursor, kind));
@@ -101,6 +120,15 @@ public final class ReadResponseWriter {
                     return CUT_SHORT;
                 }
             }
+            if (!isRowCounted && kind != Kind.BOUNDARY) {
+                if (rules == null || DeadItems.isPlainRow(cursor, rules)) {
+                    isRowCounted = true;
+                } else {
+                    dead = dead == null ? new DeadItems() : dead;
+                    isRowCounted = !dead.isDead(cursor, rules);
+                }
+                rows += isRowCounted ? 1 : 0;
+            }
             write(cursor, kind, out);
             kind = cursor.next();
         }
@@ -121,7 +149,13 @@ public final class ReadResponseWriter {
 
     private void endItems(RowCursor cursor, int lengthAt, ByteWriter out) {
         kind(END, cursor.beforeTimestamp(), cursor.beforeDeletionTime(), out);
-        out.setInt(lengthAt, out.length() - lengthAt - Integer.BYTES);
+        int digestBytes = gapDigests.length();
+        if (digestBytes > 0) {
+            out.writeBytes(gapDigests.array(), 0, digestBytes).writeInt(digestBytes);
+        }
+        out.setInt(
+                lengthAt,
+                (out.length() - lengthAt - Integer.BYTES) | (digestBytes > 0 ? HAS_GAPS : 0));
     }
 
     /// Leaves all of the row to the next answer, which may be able to hold it: a row that is read in parts may change

@@ -21,8 +21,9 @@
 ///
 /// | section field | type | meaning |
 /// |---|---|---|
-/// | length | u32 | of the items |
+/// | length | u32 | of the items and gaps; the top bit is set if there are gaps |
 /// | items | … | in the order of the range |
+/// | gaps | n, u32 n | [io.helenus.engine.storage.tombstone.GapDigests], if the request has `TombstoneGaps` |
 /// | rest | u32 n, n | empty if the range is complete; else the key at which the rest begins or, in reverse, before which it begins |
 /// | row key length | u32 | only after a non-empty rest: if that key is inside a row, how many of its bytes are the row's key, else 0 |
 ///

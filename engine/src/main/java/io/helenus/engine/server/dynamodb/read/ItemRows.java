@@ -1,6 +1,7 @@
 package io.helenus.engine.server.dynamodb.read;
 
 import io.helenus.engine.cluster.fairness.ReadSlot;
+import io.helenus.engine.replication.read.ReadCommand;
 import io.helenus.engine.replication.request.RequestDeadline;
 import io.helenus.engine.schema.view.HiddenCells;
 import io.helenus.engine.server.dynamodb.item.ItemCursor;
@@ -46,13 +47,21 @@ final class ItemRows {
         this.source = source;
         this.cursor = cursor;
         this.tombstonesMax = tombstonesMax;
-        ItemIndex index = source.index();
-        if (index != null) {
-            reader.decidedBy(
-                    HiddenCells.ofView(source.table().schema(), index.schema()).deciding());
-        }
+        reader.decidedBy(decidingColumn(source));
         int[] slots = ItemCursor.slots(source.table().itemColumn());
         reader.open(cursor, reversed, slots, 1, false, nowSeconds);
+    }
+
+    /// Lets a command omit long runs of deleted items. Not together with [#includeDeletedWhen].
+    static void skipDeleted(ReadCommand command, Source source, long nowSeconds) {
+        command.skipTombstones(nowSeconds, decidingColumn(source), ItemRows::checkpoint);
+    }
+
+    private static int decidingColumn(Source source) {
+        ItemIndex index = source.index();
+        return index == null
+                ? RowReader.ALL
+                : HiddenCells.ofView(source.table().schema(), index.schema()).deciding();
     }
 
     /// Makes [#next] also return deleted index rows while the condition holds.

@@ -128,6 +128,9 @@ public final class ReadOperations {
                         && !source.stored().replicas().areHereOnly();
         int tombstonesMax = backend.options().tombstonesMax();
         long now = backend.coordinator().replicaClient().nowSeconds();
+        if (!mayBeStale) {
+            ItemRows.skipDeleted(command, source, now);
+        }
         int start = out.length();
         Function<RowAccess, ItemRows> reader =
                 access -> {
