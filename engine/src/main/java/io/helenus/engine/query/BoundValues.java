@@ -23,12 +23,24 @@ public final class BoundValues {
     private int[] offsets = new int[16];
     private int[] lengths = new int[16];
     private @Nullable String @Nullable [] names;
+    private @Nullable LiteralValues literals;
 
     /// Starts over with values that will lie in `array`.
     public void reset(byte[] array) {
         this.array = array;
         count = 0;
         names = null;
+        literals = null;
+    }
+
+    /// What a shared plan evaluates beside these values; null with any other plan.
+    public @Nullable LiteralValues literals() {
+        return literals;
+    }
+
+    public BoundValues literals(@Nullable LiteralValues ofStatement) {
+        literals = ofStatement;
+        return this;
     }
 
     /// Says that the values lie, at the same places, in another array: one that has grown.
@@ -157,6 +169,7 @@ public final class BoundValues {
         copy.offsets = new int[Math.max(1, count)];
         copy.lengths = Arrays.copyOf(lengths, Math.max(1, count));
         copy.count = count;
+ copy.literals = literals;
         copy.names = names == null ? null : names.clone();
         int at = 0;
         for (int i = 0; i < count; i++) {

@@ -65,14 +65,14 @@ public final class Worker implements AutoCloseable {
     }
 
     /// The values in the order of the markers. If they have names, they are copied to [#reordered], until
-    /// the next call.
+    /// the next call. The result also carries the statement's literals.
     public BoundValues inOrder(Statement.Bound bound, BoundValues given) {
         int count = bound.markers().size();
         if (!given.named()) {
             if (given.count() != count) {
                 throw CqlException.invalid("Invalid amount of bind variables");
             }
-            return given;
+            return given.literals(bound.literals());
         }
         Charge.work(NAME_WORK * count);
         ToIntFunction<String> indexes = given.indexByName();
@@ -86,7 +86,7 @@ public final class Worker implements AutoCloseable {
             }
             ordered.add(given.offset(found), given.length(found));
         }
-        return ordered;
+        return ordered.literals(bound.literals());
     }
 
     /// @param micros that it is now

@@ -16,6 +16,7 @@ import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.SchemaChange;
 import io.helenus.engine.util.budget.MeasuringAccount;
 import io.helenus.engine.util.clock.WallClock;
+import io.helenus.engine.util.shortcut.Shortcuts;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.HexFormat;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -28,6 +29,7 @@ public final class Preparation {
 
     final SchemaAuthority schemas;
     final Tables tables;
+ final SharedPlans sharedPlans;
     private final PreparedStatements prepared;
     private final QueryProcessor.PreparedStore preparedStore;
     final WallClock wallMicros;
@@ -41,12 +43,13 @@ public final class Preparation {
             QueryProcessor.PreparedStore preparedStore,
             WallClock wallMicros,
             int preparedMax,
-            long preparedBytesMax) {
+            long preparedBytesMax, Shortcuts shortcuts) {
         this.schemas = schemas;
         this.tables = tables;
         this.preparedStore = preparedStore;
         this.wallMicros = wallMicros;
         prepared = new PreparedStatements(preparedMax, preparedBytesMax);
+ sharedPlans = new SharedPlans(tables, shortcuts, preparedBytesMax / 4);
     }
 
     /// The statement with the id of [PreparedId#BYTES] bytes; null if there is none.
@@ -88,10 +91,15 @@ public final class Preparation {
         PreparedStatement statement = known(keyspace, text);
         return statement != null
                 ? bound(statement).bound()
-                : bindToCurrent(keyspace, StatementBinder.parse(text), text);
+                : bindUnprepared(keyspace, text);
     }
 
-    Statement.Bound bindToCurrent(@Nullable String keyspace, CqlParser.Parsed parsed, String text) {
+    Statement.Bound bindUnprepared(@Nullable String keyspace, String text) {
+ Statement.Bound shared = sharedPlans.bind(schemas.current(), keyspace, text);
+ return shared != null ? shared : bindToCurrent(keyspace, StatementBinder.parse(text), text);
+}
+
+private Statement.Bound bindToCurrent(@Nullable String keyspace, CqlParser.Parsed parsed, String text) {
         Schema schema = schemas.current();
         try {
             return StatementBinder.bind(schema, tables, keyspace, parsed, text);

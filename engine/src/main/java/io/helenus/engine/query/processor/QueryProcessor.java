@@ -192,14 +192,14 @@ public final class QueryProcessor implements RequestHandler {
     public Outcome query(
             String text, Request request, ByteWriter body, boolean ioAllowed, Completion later) {
         Statement.Bound bound =
-                preparation.bindToCurrent(
-                        request.effectiveKeyspace(), StatementBinder.parse(text), text);
+                preparation.bindUnprepared(request.effectiveKeyspace(), text);
         return run(bound, request, body, ioAllowed, later);
     }
 
     private Statement.Bound bind(String text, Schema schema, Request request) {
-        return StatementBinder.bind(
-                schema, tables, request.effectiveKeyspace(), StatementBinder.parse(text), text);
+        String keyspace = request.effectiveKeyspace();
+Statement.Bound shared = preparation.sharedPlans.bind(schema, keyspace, text);
+return shared != null ? shared : StatementBinder.bind(schema, tables, keyspace, StatementBinder.parse(text), text);
     }
 
     @Override

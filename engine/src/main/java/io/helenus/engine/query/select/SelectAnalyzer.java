@@ -163,7 +163,7 @@ public final class SelectAnalyzer {
                 aggregateFunctions,
                 returnsRowsAsStored && readsOneEntry(where),
                 select.changes() == null && masksKey(),
-                fingerprint(select, text));
+                fingerprint(table, text, select.changes() != null));
     }
 
     private boolean masksKey() {
@@ -237,7 +237,7 @@ public final class SelectAnalyzer {
                 && !table.isVirtual();
     }
 
-    private long fingerprint(Select select, String text) {
+    static long fingerprint(TableSchema table, String text, boolean readsChanges) {
         CRC32C crc = new CRC32C();
         crc.update(text.getBytes(StandardCharsets.UTF_8));
         if (!table.options().originalName().isEmpty()) {
@@ -245,7 +245,7 @@ public final class SelectAnalyzer {
             crc.update(table.id().toString().getBytes(StandardCharsets.UTF_8));
         }
         // A change feed and its table must not accept each other's paging states.
-        return crc.getValue() << 32 ^ table.id().hashCode() ^ (select.changes() == null ? 0 : 1);
+        return crc.getValue() << 32 ^ table.id().hashCode() ^ (readsChanges ? 1 : 0);
     }
 
     private void selection(

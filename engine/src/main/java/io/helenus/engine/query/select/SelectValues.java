@@ -2,6 +2,7 @@ package io.helenus.engine.query.select;
 
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.query.BoundValues;
+import io.helenus.engine.query.LiteralValues;
 import io.helenus.engine.query.Request;
 import io.helenus.engine.query.plan.ExtendedWhere;
 import io.helenus.engine.query.plan.RowFilter;
@@ -181,7 +182,9 @@ final class SelectValues {
                 crc.update(values.array(), values.offset(i), values.length(i));
             }
         }
-        return plan.fingerprint() ^ crc.getValue();
+        LiteralValues literals = values.literals();
+long ofText = literals == null ? plan.fingerprint() : SelectAnalyzer.fingerprint(plan.table(), literals.text(), false);
+return ofText ^ crc.getValue();
     }
 
     int perPartitionLimit() {

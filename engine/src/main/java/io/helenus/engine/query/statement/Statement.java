@@ -6,6 +6,7 @@ import io.helenus.cql.ast.SchemaStatement;
 import io.helenus.engine.cluster.placement.ReplicatedTable;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.error.ErrorCode;
+import io.helenus.engine.query.LiteralValues;
 import io.helenus.engine.query.ReadIdentity.StatementKey;
 import io.helenus.engine.query.RequestHandler;
 import io.helenus.engine.query.changefeed.ChangesPlan;
@@ -167,6 +168,7 @@ public sealed interface Statement {
     ///
     /// @param callsUsers whether it calls functions of users, which do not run on event loops
     /// @param access the permissions that it needs
+    /// @param literals null unless its plan is shared with statements that have other literals
     record Bound(
             Statement statement,
             String text,
@@ -175,10 +177,19 @@ public sealed interface Statement {
             List<Integer> partitionKeyMarkers,
             boolean callsUsers,
             StatementAccess access,
-            UsingTimeout timeout) {
+            UsingTimeout timeout, @Nullable LiteralValues literals) {
         public Bound {
             markers = List.copyOf(markers);
             partitionKeyMarkers = List.copyOf(partitionKeyMarkers);
+        }
+
+        /// The statement that has these literals and shares this one's plan.
+        public Bound with(LiteralValues own) {
+            Statement same = statement;
+            if (statement instanceof Read read && read.sharingKey() instanceof StatementKey key) {
+                same = new Read(read.plan(), read.table(), new StatementKey(key.schemaEpoch(), key.table(), own.text(), key.isMasked()));
+            }
+            return new Bound(same, own.text(), schema, markers, partitionKeyMarkers, callsUsers, access, timeout, own);
         }
 
         /// Index of the marker with this name, or -1.

@@ -39,9 +39,10 @@ public final class StatementAccess {
         String role = client.role();
         bound.access().requirement.check(authorizer, role);
         Masked masked = bound.access().masked;
-        return masked == null || authorizer.allows(role, Permission.UNMASK, masked.table)
-                ? bound
-                : masked.bound();
+        if (masked == null || authorizer.allows(role, Permission.UNMASK, masked.table)) {
+ return bound;
+}
+return bound.literals() == null ? masked.bound() : masked.bound().with(bound.literals());
     }
 
     /// The masking variant, bound on first use. Threads that race bind equal ones.

@@ -16,6 +16,7 @@ import io.helenus.cql.ast.Transaction;
 import io.helenus.cql.ast.Truncate;
 import io.helenus.cql.ast.Use;
 import io.helenus.cql.ast.Using;
+import io.helenus.cql.shape.StatementShape;
 import io.helenus.engine.cluster.placement.ReplicatedTable;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.error.ErrorCode;
@@ -39,6 +40,7 @@ import io.helenus.engine.query.select.SelectPlan;
 import io.helenus.engine.query.selector.Masks;
 import io.helenus.engine.query.selector.RowFunctions;
 import io.helenus.engine.query.term.ColumnSpec;
+import io.helenus.engine.query.term.LiteralSlots;
 import io.helenus.engine.query.term.Markers;
 import io.helenus.engine.query.term.TermBinder;
 import io.helenus.engine.query.term.TypeResolver;
@@ -95,6 +97,9 @@ public final class StatementBinder {
     /// Whether the statement is bound for clients without UNMASK.
     private final boolean appliesMasks;
 
+    /// Null unless the text is the template of a shared plan.
+ private final @Nullable LiteralSlots slots;
+
     private boolean masksCallUsers;
     private UsingTimeout timeout = UsingTimeout.NONE;
 
@@ -104,7 +109,8 @@ public final class StatementBinder {
             @Nullable String currentKeyspace,
             CqlParser.Parsed parsed,
             String text,
-            boolean appliesMasks) {
+            boolean appliesMasks, @Nullable LiteralSlots slots) {
+ this.slots = slots;
         this.parsed = parsed;
         this.text = text;
         this.appliesMasks = appliesMasks;
@@ -155,8 +161,20 @@ public final class StatementBinder {
             @Nullable String keyspace,
             CqlParser.Parsed parsed,
             String text) {
-        return new StatementBinder(schema, tables, keyspace, parsed, text, false)
+        return new StatementBinder(schema, tables, keyspace, parsed, text, false, null)
                 .bind(parsed.statement());
+    }
+
+    /// Finds the literals of a text, within the request's budget.
+    public static @Nullable StatementShape scan(String text) {
+        Charge.memory(2L * text.length(), PARSED);
+        return StatementShape.of(text, () -> Charge.memory(2 * TOKEN_BYTES, PARSED));
+    }
+
+    /// Binds a plan that takes the values of the slots from each request, and records their types.
+    public static Statement.Bound bindTemplate(Schema schema, Tables tables, @Nullable String keyspace, String text, LiteralSlots slots) {
+        CqlParser.Parsed parsed = parse(text);
+        return new StatementBinder(schema, tables, keyspace, parsed, text, false, slots).bind(parsed.statement());
     }
 
     private HiddenCells hidden(TableSchema table) {
@@ -234,7 +252,7 @@ public final class StatementBinder {
                 explained.partitionKeyMarkers(),
                 explained.callsUsers(),
                 explained.access(),
-                timeout);
+                timeout, null);
     }
 
     private Statement.Bound select(Select select) {
@@ -318,7 +336,7 @@ public final class StatementBinder {
                 requirement,
                 DataPermissions.resource(returned),
                 () ->
-                        new StatementBinder(schema, tables, currentKeyspace, parsed, text, true)
+                        new StatementBinder(schema, tables, currentKeyspace, parsed, text, true, slots == null ? null : slots.unbound())
                                 .bind(parsed.statement()));
     }
 
@@ -350,7 +368,7 @@ public final class StatementBinder {
                 List.of(),
                 false,
                 new StatementAccess(requirement),
-                timeout);
+                timeout, null);
     }
 
     private Statement truncate(TableSchema table) {
@@ -413,7 +431,7 @@ public final class StatementBinder {
                 keyMarkers,
                 callsUsers || masksCallUsers,
                 access,
-                timeout);
+                timeout, null);
     }
 
     private Statement.Bound batch(Batch batch) {
@@ -425,7 +443,7 @@ public final class StatementBinder {
         ValueTerm timestamp = null;
         boolean callsUsers = false;
         checkUsing(batch);
-        TermBinder ofBatch = new TermBinder(resolver(null), new Functions(List.of()), markers);
+        TermBinder ofBatch = new TermBinder(resolver(null), new Functions(List.of()), markers).withSlots(slots);
         timeout = UsingTimeout.bind(using.timeout(), ofBatch, "[batch]", "[batch]");
         for (Modification modification : batch.statements()) {
             TableSchema table = table(modification.table());
@@ -521,7 +539,7 @@ public final class StatementBinder {
         Charge.memory(PLAN_BYTES, PARSED);
         List<CqlType> keyTypes = table.partitionKey().stream().map(ColumnSchema::type).toList();
         UserFunctions users = new UserFunctions(schema, table.keyspace(), tables.functions());
-        return new TermBinder(resolver(table.keyspace()), new Functions(keyTypes, users), markers);
+        return new TermBinder(resolver(table.keyspace()), new Functions(keyTypes, users), markers).withSlots(slots);
     }
 
     private TypeResolver resolver(@Nullable String keyspaceName) {

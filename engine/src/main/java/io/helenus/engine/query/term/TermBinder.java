@@ -38,6 +38,9 @@ public final class TermBinder {
     /// Values that were bound before, by the terms that stand for them.
     private final IdentityHashMap<Term, ValueTerm> given = new IdentityHashMap<>();
 
+    private @Nullable LiteralSlots slots;
+    private int depth; // of the term being bound
+
     public TermBinder(TypeResolver types, Functions functions, Markers markers) {
         this(types, functions, markers, null);
     }
@@ -60,6 +63,17 @@ public final class TermBinder {
     /// A binder for the values of a transaction, with the same markers and functions.
     public TermBinder withReferences(RowReferences rows) {
         return new TermBinder(types, functions, markers, rows);
+    }
+
+    /// Makes this the binder of a shared plan, unless the argument is null.
+    public TermBinder withSlots(@Nullable LiteralSlots shared) {
+        slots = shared;
+        return this;
+    }
+
+    /// In a shared plan, one list value for all terms of an `IN`; null if each has to be bound.
+    public @Nullable ValueTerm bindInList(List<Term> values, CqlType element) {
+        return slots == null || values.isEmpty() ? null : slots.bindInList(values.getFirst(), element);
     }
 
     public TermTypes termTypes() {
@@ -88,9 +102,21 @@ public final class TermBinder {
     /// @param receiver the place that takes the value; its name is for messages and markers
     public ValueTerm bind(Term term, ColumnSpec receiver) {
         ValueTerm known = given.get(term);
+        if (slots != null && term instanceof Term.Literal literal) {
+            known = slots.bind(literal, receiver.type(), depth > 0);
+        }
         if (known != null) {
             return known;
         }
+        depth++;
+        try {
+            return bindByKind(term, receiver);
+        } finally {
+            depth--;
+        }
+    }
+
+    private ValueTerm bindByKind(Term term, ColumnSpec receiver) {
         return switch (term) {
             case Term.Null _ -> {
                 if (receiver.type().isCounter()) {
@@ -353,6 +379,9 @@ public final class TermBinder {
                                     receiver.type().cqlName()));
         }
         List<Term> arguments = Functions.arguments(call);
+if (slots != null && call instanceof Term.Arithmetic) {
+ arguments.forEach(slots::requireFixed); // their magnitude selects the overload
+}
         List<ValueTerm> bound = new ArrayList<>(arguments.size());
         for (int i = 0; i < arguments.size(); i++) {
             bound.add(bind(arguments.get(i), argument(receiver, function, i)));
