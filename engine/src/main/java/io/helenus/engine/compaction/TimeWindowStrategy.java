@@ -2,6 +2,7 @@ package io.helenus.engine.compaction;
 
 import io.helenus.engine.compaction.output.OutputBoundaries;
 import io.helenus.sstable.window.TimeWindows;
+import io.helenus.sstable.window.WindowSplit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -55,7 +56,7 @@ record TimeWindowStrategy(StrategyOptions.TimeWindow options, TableCompaction.To
         }
         if (options.splits() && situation.whole().size() < TimeWindows.SSTABLES_MAX) {
             List<SSTableStats> mixed =
-                    left.idle().stream().filter(this::isMixed).sorted(BY_SIZE).toList();
+                    left.idle().stream().filter(this::isMixed).toList();
             addSplits(mixed, picks);
             left = left.without(mixed);
         }
@@ -82,21 +83,42 @@ record TimeWindowStrategy(StrategyOptions.TimeWindow options, TableCompaction.To
         return options.windows().isMixed(file.minTimestamp(), file.maxTimestamp());
     }
 
-    /// @param mixed the smallest first
-    private void addSplits(List<SSTableStats> mixed, List<CompactionCandidate> picks) {
+    /// Files are split together only if they have windows in common, and if none of them needs more passes because of it.
+    /// Otherwise a pass would merge what the previous one has separated.
+    private void addSplits(List<SSTableStats> files, List<CompactionCandidate> picks) {
+        List<SSTableStats> mixed = new ArrayList<>(files);
+        mixed.sort(
+                Comparator.<SSTableStats>comparingInt(this::passes)
+                        .thenComparingLong(file -> options.windows().of(file.minTimestamp()))
+                        .thenComparing(BY_SIZE));
         int from = 0;
         while (from < mixed.size()) {
             int to = from + 1;
-            long bytes = mixed.get(from).bytes();
-            while (to < mixed.size()
-                    && to - from < options.newest().maxThreshold()
-                    && bytes + mixed.get(to).bytes() <= SPLIT_BATCH_BYTES) {
-                bytes += mixed.get(to++).bytes();
+            while (to < mixed.size() && mayJoin(mixed.subList(from, to), mixed.get(to))) {
+                to++;
             }
             List<SSTableStats> batch = mixed.subList(from, to);
             picks.add(CompactionCandidate.of(Compactions.Kind.COMPACTION, batch, cut(batch)));
             from = to;
         }
+    }
+
+    private boolean mayJoin(List<SSTableStats> batch, SSTableStats next) {
+        SSTableStats first = batch.getFirst();
+        long max = maxTimestamp(batch);
+        return batch.size() < options.newest().maxThreshold()
+                && CompactionCandidate.bytes(batch) + next.bytes() <= SPLIT_BATCH_BYTES
+                && passes(next) == passes(first)
+                && options.windows().of(next.minTimestamp()) <= options.windows().of(max)
+                && passes(first.minTimestamp(), Math.max(max, next.maxTimestamp())) == passes(first);
+    }
+
+    private int passes(SSTableStats file) {
+        return passes(file.minTimestamp(), file.maxTimestamp());
+    }
+
+    private int passes(long minTimestamp, long maxTimestamp) {
+        return WindowSplit.passes(options.windows(), OutputBoundaries.SPLIT_OUTPUTS, minTimestamp, maxTimestamp);
     }
 
     private void addMerges(Situation situation, List<CompactionCandidate> picks) {

@@ -20,6 +20,8 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Flushes and compactions of a table with windows of one day.
 class TimeWindowSplitTest {
@@ -101,6 +103,21 @@ class TimeWindowSplitTest {
         t.restart();
         assertThat(windows()).isEqualTo(LongStream.range(0, 120).boxed().toList());
         assertThat(t.stored()).isEqualTo(before);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"64, 1", "730, 2", "2160, 2"})
+    void aSplitRewritesEachRowAtMostTwice(int days, int passes) {
+        insertDays(days);
+        t.flush();
+        compact();
+        assertThat(windows()).isEqualTo(LongStream.range(0, days).boxed().toList());
+        long rewritten =
+                t.compactions().history().stream()
+                        .flatMap(each -> each.rowsMerged().values().stream())
+                        .mapToLong(rows -> rows)
+                        .sum();
+        assertThat(rewritten).isBetween(days - 8L, (long) passes * days);
     }
 
     @Test

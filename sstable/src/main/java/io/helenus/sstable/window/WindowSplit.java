@@ -13,6 +13,9 @@ public record WindowSplit(
         TimeWindows windows, int singlesMax, long firstWindow, long lastWindow, int sharedMax) {
     private static final int SHARED_OUTPUTS = 8;
 
+    /// Of the outputs for a wide span, one in so many is for a single window.
+    private static final int SINGLES_SHARE = 8;
+
     /// A writer that trains a dictionary buffers megabytes of samples.
     private static final int DICTIONARY_OUTPUTS_MAX = 3;
 
@@ -37,6 +40,27 @@ public record WindowSplit(
                 windows.of(minTimestamp),
                 windows.of(maxTimestamp),
                 SHARED_OUTPUTS);
+    }
+
+    /// Uses a number of outputs so that the fewest passes remain: one for each window if they suffice, and otherwise most of
+    /// them as shared ones. Two passes then split nearly the square of that number.
+    public static WindowSplit ofFewestPasses(TimeWindows windows, int outputs, long minTimestamp, long maxTimestamp) {
+        long first = windows.of(minTimestamp);
+        long last = windows.of(maxTimestamp);
+        int singles = outputs / SINGLES_SHARE;
+        return Long.compareUnsigned(last - first, outputs) < 0
+                ? of(windows, outputs, minTimestamp, maxTimestamp)
+                : new WindowSplit(windows, singles, first, last, outputs - singles);
+    }
+
+    /// The most passes that [#ofFewestPasses] needs for a complete split.
+    public static int passes(TimeWindows windows, int outputs, long minTimestamp, long maxTimestamp) {
+        int passes = 1;
+        long distance = windows.of(maxTimestamp) - windows.of(minTimestamp);
+        for (; Long.compareUnsigned(distance, outputs) >= 0; passes++) {
+            distance = Long.divideUnsigned(distance, outputs - outputs / SINGLES_SHARE);
+        }
+        return passes;
     }
 
     /// The same with fewer outputs, if writers with these options need much memory.

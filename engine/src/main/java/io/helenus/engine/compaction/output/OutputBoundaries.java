@@ -19,8 +19,8 @@ public record OutputBoundaries(
         List<Long> sizes,
         @Nullable WindowSplit split,
         @Nullable FragmentSet fragments) {
-    /// Windows that one compaction gives an SSTable each.
-    private static final int WINDOWS_MAX = 32;
+    /// The files that a split by time window writes at a time.
+    public static final int SPLIT_OUTPUTS = 64;
 
     private static final double RING = 0x1p64;
     private static final double ESTIMATE_MARGIN = 1.02;
@@ -64,7 +64,7 @@ public record OutputBoundaries(
                 ? new OutputBoundaries(
                         tokens,
                         sizes,
-                        WindowSplit.of(windows, WINDOWS_MAX, minTimestamp, maxTimestamp),
+                        WindowSplit.ofFewestPasses(windows, SPLIT_OUTPUTS, minTimestamp, maxTimestamp),
                         fragments)
                 : this;
     }
