@@ -11,6 +11,9 @@ import java.util.Arrays;
 /// The baseline changes with the workload, so long-running work pauses for a second to measure it: every 10 seconds while
 /// the rate is falling, and otherwise every minute. All nodes pause in the same second of the wall clock, because the work
 /// of one node delays the clients of others.
+///
+/// A baseline from a saturated node, as during a bulk load, would allow any rate afterwards. So it is *stale* once the request rate
+/// has halved: the work falls back to its first rate, and the next quiet second replaces the baseline.
 final class PacingRate {
     /// Streaming and repair must end even on an overloaded node.
     private static final long BYTES_PER_SECOND_MIN = 4 << 20;
@@ -28,10 +31,13 @@ final class PacingRate {
 
     private static final double SLOW_SHARE = 0.01;
     private static final double DECAY = 0.75;
+    private static final int STALE_SECONDS = 3;
     private static final int PROBE_SECONDS = 10;
     private static final int STEADY_PROBE_SECONDS = 60;
 
     private final double[] baseline = new double[LatencyCounts.BUCKETS];
+    private double baselineRequests; // per second, weighted like the baseline's latencies
+    private int lightSeconds; // consecutive ones with less than half of that
     private long targetMicros;
     private long rate = BYTES_PER_SECOND_FIRST;
     private double excess; // slow requests beyond their share, decaying
@@ -46,21 +52,36 @@ final class PacingRate {
     void update(long[] latencies, long bytes) {
         long requests = Arrays.stream(latencies).sum();
         isIdle = requests < REQUESTS_MIN;
+        lightSeconds = 2 * requests < baselineRequests ? Math.min(lightSeconds + 1, STALE_SECONDS) : 0;
         if (isIdle) {
             excess = 0;
         } else if (bytes < QUIET_BYTES) {
-            addToBaseline(latencies);
+            addToBaseline(latencies, requests);
         } else {
             busySeconds++;
             if (targetMicros > 0) {
                 adjust(latencies, requests, bytes);
             }
+            if (isStale()) {
+                rate = Math.min(rate, BYTES_PER_SECOND_FIRST);
+            }
         }
     }
 
-    private void addToBaseline(long[] latencies) {
+    private boolean isStale() {
+        return lightSeconds == STALE_SECONDS;
+    }
+
+    private void addToBaseline(long[] latencies, long requests) {
+        if (isStale()) {
+            Arrays.fill(baseline, 0);
+            rate = Math.min(rate, BYTES_PER_SECOND_FIRST);
+            lightSeconds = 0;
+        }
         Arrays.setAll(baseline, i -> baseline[i] * DECAY + latencies[i]);
-        double allowed = Arrays.stream(baseline).sum() * SLOW_SHARE;
+        double total = Arrays.stream(baseline).sum();
+ baselineRequests += (requests - baselineRequests) * requests / total;
+ double allowed = total * SLOW_SHARE;
         int bucket = baseline.length - 1;
         while (bucket > 0 && baseline[bucket] <= allowed) {
             allowed -= baseline[bucket--];
@@ -98,7 +119,7 @@ final class PacingRate {
 
     /// Whether the work pauses in the second that begins now.
     boolean pausesIn(long wallSecond) {
-        int period = hasFallen || targetMicros == 0 ? PROBE_SECONDS : STEADY_PROBE_SECONDS;
+        int period = hasFallen || isStale() || targetMicros == 0 ? PROBE_SECONDS : STEADY_PROBE_SECONDS;
         return !isIdle && busySeconds >= period / 2 && wallSecond % period == 0;
     }
 }

@@ -93,6 +93,18 @@ class LatencyPacerTest {
     }
 
     @Test
+    void theLatencyOfABulkLoadIsNotTheBaselineAfterIt() {
+        run(5, false, 10 * REQUESTS, _ -> around(10_000));
+        assertThat(run(30, true, 10 * REQUESTS, _ -> around(10_000))).isGreaterThan(200);
+        LongUnaryOperator latency = rate -> around(500 + 5.0 * rate);
+        run(3, true, REQUESTS, latency);
+        assertThat(run(100, true, REQUESTS, latency)).isGreaterThan(15);
+        long beside = p99();
+        run(10, false, REQUESTS, latency);
+        assertThat(beside).isLessThan(2 * p99());
+    }
+
+    @Test
     void workNeverStops() {
         LongUnaryOperator latency = rate -> rate > 1 ? 50_000 : 500;
         run(30, true, REQUESTS, latency);
