@@ -15,17 +15,21 @@ import sys
 import tempfile
 import threading
 import time
+import urllib.request
 from collections.abc import Callable
 from contextlib import ExitStack, suppress
 from datetime import datetime
+from itertools import zip_longest
 from pathlib import Path
 from typing import Any
 
 from nodes import LAUNCHER, PEER, start_node
 
 SLOW_MILLIS = 50
+EARLY_SECONDS = 100
 PROBE_BYTES = 64 << 20
 Result = dict[str, Any]
+Metrics = list[tuple[float, dict[str, float]]]
 
 
 class Probe:
@@ -110,7 +114,7 @@ class Server:
         before = os.getenv("HELENUS_JVM_OPTS", "")
         os.environ["HELENUS_JVM_OPTS"] = f"-Xmx{self.options.heap} {before}"
         pid = start_node(stack, launcher, self.work, address, address, "slow_query_log_timeout=30ms",
-                         *self.options.set)
+                         f"metrics_address={address}", *self.options.set)
         os.environ["HELENUS_JVM_OPTS"] = before
         return pid
 
@@ -146,6 +150,65 @@ class Server:
         threading.Thread(target=watch, daemon=True).start()
         return samples
 
+    def watch_metrics(self, stopped: threading.Event) -> Metrics:
+        """The metrics without labels, every five seconds."""
+        samples: Metrics = []
+        direct = urllib.request.build_opener(urllib.request.ProxyHandler({}))
+
+        def watch() -> None:
+            while not stopped.is_set():
+                with direct.open(f"http://{self.options.address}:9180/metrics", timeout=30) as response:
+                    lines = [line.split() for line in response.read().decode().splitlines()
+                             if line.startswith("helenus_") and "{" not in line]
+                samples.append((time.time(), {line[0]: float(line[1]) for line in lines}))
+                stopped.wait(5)
+        threading.Thread(target=watch, daemon=True).start()
+        return samples
+
+
+def percentile(intervals: list[Result], share: float) -> float:
+    """Of all requests of the intervals, in milliseconds."""
+    counts = [sum(each) for each in zip_longest(*(one["latency_counts"] for one in intervals), fillvalue=0)]
+    left = share * sum(counts)
+    for index, count in enumerate(counts):
+        if count > left:
+            return 2 ** ((index + left / count) / 4) / 1e3
+        left -= count
+    return 0
+
+
+def storage_activity(metrics: Metrics, begin: float, end: float) -> str:
+    (first_at, first), (last_at, last) = (min((abs(at - edge), at, values) for at, values in metrics)[1:]
+                                          for edge in (begin, end))
+    compacted, flushed = ((last[name] - first[name]) / max(1, last_at - first_at) / 2**20
+                          for name in ("helenus_compaction_read_bytes_total", "helenus_flushed_bytes_total"))
+    limit, backlog, target = (last.get(f"helenus_pacing_{name}", 0) for name in
+                              ("compaction_limit_bytes_per_second", "compaction_backlog", "target_seconds"))
+    return f"{compacted:9.0f} {flushed:7.0f} {limit / 2**20:6.0f} {backlog:7.0f} {target * 1e3:6.1f}"
+
+
+def print_periods(run: Result, metrics: Metrics, idle: Probe, disk: Probe) -> None:
+    """Prints each ten seconds, then the early part and the rest, whose p99s it adds to the result."""
+    def period(first: int, last: int) -> float:
+        intervals = run["intervals"][first:last]
+        begin = run["start_ms"] / 1e3 + first
+        end = begin + len(intervals)
+        p99 = percentile(intervals, 0.99)
+        probes = (f"{each[len(each) * 99 // 100]:8.1f} {each[-1]:6.1f}"
+                  for each in (idle.between(begin, end), disk.between(begin, end)))
+        print(f"    {first:4}-{first + len(intervals):<4} {p99:6.1f} {percentile(intervals, 0.999):6.1f}",
+              *probes, storage_activity(metrics, begin, end) if metrics else "")
+        return p99
+
+    print("    In ms and MiB/s. The last three columns are the state of pacing at the end of the period.")
+    print("      seconds    p99  p99.9 idle p99  worst disk p99  worst",
+          "compacted flushed  limit backlog target")
+    seconds = len(run["intervals"])
+    for second in range(0, seconds, 10):
+        period(second, second + 10)
+    if seconds > EARLY_SECONDS:
+        run["early_p99"], run["later_p99"] = period(0, EARLY_SECONDS), period(EARLY_SECONDS, seconds)
+
 
 def print_slow_seconds(server: Server, result: Result, idle: Probe) -> int:
     """Returns the number of those without a cause."""
@@ -170,12 +233,16 @@ def measure(server: Server, idle: Probe, disk: Probe) -> tuple[Result, list[Resu
     load["slowest"] = max(later or [first])
     print(f"{server.name}: load at {load['ops_per_s']:.0f}/s, {load['errors']} errors; slowest write",
           f"{first:.0f} ms in the first second, and {load['slowest']:.0f} ms after it", flush=True)
+    if options.read_seconds and options.runs:
+        server.bench("mixed", "--read-percent", 90, "--warmup", 0, "--max-warmup", 0,
+                     "--duration", options.read_seconds)
     runs = []
     for number in range(options.runs if server.name == "helenus" else min(options.runs, options.other_runs)):
         is_peer = server.name == "cassandra"
         warmup = 5 if number else options.peer_warmup if is_peer else options.warmup
         stopped = threading.Event()
         backlog = server.watch_backlog(stopped)
+        metrics = [] if is_peer else server.watch_metrics(stopped)
         rate = options.peer_rate if is_peer else options.rate
         run = server.bench("mixed", "--read-percent", 50, "--rate", rate,
                            "--warmup", warmup, "--max-warmup", warmup, "--duration", options.seconds)
@@ -188,6 +255,7 @@ def measure(server: Server, idle: Probe, disk: Probe) -> tuple[Result, list[Resu
         if not is_peer:
             print("    most SSTables (MiB) in each minute:",
                   *("{} ({})".format(*max(backlog[i:i + 6])) for i in range(0, len(backlog), 6)))
+        print_periods(run, metrics, idle, disk)
         if server.name == "helenus":
             run["unexplained"] = print_slow_seconds(server, run, idle)
         sys.stdout.flush()
@@ -208,6 +276,9 @@ def meets_targets(results: dict[str, tuple[Result, list[Result]]], is_limited: b
         latency = run["latency_ms"]
         at_most("p99.9 over p50", latency["p99.9"] / latency["p50"], 25)
         at_most("slow seconds without a cause", run["unexplained"], 0)
+        if "early_p99" in run:
+            at_most(f"p99 of the first {EARLY_SECONDS} s over that of the rest",
+                    run["early_p99"] / run["later_p99"], 2)
         for peer in results.get("cassandra", ({}, []))[1][:1]:
             at_most("p99.9 over Cassandra's", latency["p99.9"] / peer["latency_ms"]["p99.9"], 0.1)
     if "baseline" in results:
@@ -228,6 +299,7 @@ def main() -> None:
     option("--set", action="append", default=[], metavar="SETTING=VALUE", help="for Helenus")
     option("--rate", type=int, default=10_000, help="requests per second, half of them reads")
     option("--peer-rate", type=int, default=4_000, help="the same for Cassandra")
+    option("--read-seconds", type=int, default=0, help="of 90 %% reads at full speed, after the load")
     option("--runs", type=int, default=3, help="of this checkout, one after the other; 0 only loads")
     option("--other-runs", type=int, default=1, help="of the other servers")
     option("--seconds", type=int, default=240, help="of a run")

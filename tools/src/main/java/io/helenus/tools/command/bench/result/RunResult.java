@@ -61,13 +61,14 @@ public record RunResult(
     public record Cpu(double server, double serverJit, double client) {}
 
     /// @param second of the run at which the interval ended
+    /// @param latencyCounts of requests; those at index `i` took from 2^(i/4) to 2^((i+1)/4) microseconds
     public record Interval(
             double second,
             double operationsPerSecond,
             double p50Millis,
             double p99Millis,
             double maxMillis,
-            double serverCpuMicros) {}
+            double serverCpuMicros, List<Long> latencyCounts) {}
 
     public double operationsPerSecond() {
         return seconds == 0 ? 0 : counts.operations() / seconds;

@@ -164,7 +164,7 @@ public final class Runner {
                             latencies.getValueAtPercentile(99) / MICROS_PER_MILLI,
                             latencies.getMaxValue() / MICROS_PER_MILLI,
                             microsEach(
-                                    cpu.since(lastCpu).totalNanos(), operations - lastOperations));
+                                    cpu.since(lastCpu).totalNanos(), operations - lastOperations), countsByQuarterOctave(latencies));
             intervals.accept(interval);
             if (hasEnded) {
                 return nanos;
@@ -206,6 +206,18 @@ public final class Runner {
 
     private static long failures(Tally tally) {
         return tally.errors.total().count() + tally.mismatches.total().count();
+    }
+
+    private static List<Long> countsByQuarterOctave(Histogram micros) {
+        List<Long> counts = new ArrayList<>();
+        for (var each : micros.recordedValues()) {
+            int index = (int) (4 * Math.log((double) Math.max(1, each.getValueIteratedTo())) / Math.log(2));
+            while (counts.size() <= index) {
+                counts.add(0L);
+            }
+            counts.set(index, counts.get(index) + each.getCountAtValueIteratedTo());
+        }
+        return counts;
     }
 
     private static double microsEach(long nanos, long operations) {
