@@ -7,12 +7,14 @@ import java.util.HexFormat;
 /// ends the payload.
 abstract class BytesCodec extends ValueCodec {
     private static final int ESCAPE = 0xff;
+ private static final long LOW_BITS = 0x0101010101010101L;
+ static final long HIGH_BITS = 0x8080808080808080L;
 
     @Override
     void writePayload(byte[] value, int offset, int length, ByteWriter out) {
         int end = offset + length;
         int from = offset;
-        for (int i = offset; i < end; i++) {
+        for (int i = skipNonZero(value, offset, end); i < end; i++) {
             if (value[i] == 0) {
                 out.writeBytes(value, from, i + 1 - from);
                 out.writeByte(ESCAPE);
@@ -21,6 +23,18 @@ abstract class BytesCodec extends ValueCodec {
         }
         out.writeBytes(value, from, end - from);
         out.writeShort(0);
+    }
+
+    /// Skips whole words without a zero byte.
+    private static int skipNonZero(byte[] value, int offset, int end) {
+        int at = offset;
+        for (; at <= end - Long.BYTES; at += Long.BYTES) {
+            long word = ByteWriter.getLong(value, at);
+            if (((word - LOW_BITS) & ~word & HIGH_BITS) != 0) {
+                break;
+            }
+        }
+        return at;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.helenus.engine.types;
 
+import io.helenus.sstable.model.ByteWriter;
 import java.nio.charset.StandardCharsets;
 
 /// text and ascii.
@@ -31,7 +32,9 @@ abstract class TextCodec extends BytesCodec {
             int end = offset + length;
             int i = offset;
             while (i < end) {
-                if (value[i] >= 0) {
+                if (i <= end - Long.BYTES && (ByteWriter.getLong(value, i) & HIGH_BITS) == 0) {
+ i += Long.BYTES;
+} else if (value[i] >= 0) {
                     i++;
                 } else {
                     i = sequenceEnd(value, i, end);

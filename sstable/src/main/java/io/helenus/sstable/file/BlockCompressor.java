@@ -2,6 +2,7 @@ package io.helenus.sstable.file;
 
 import com.github.luben.zstd.Zstd;
 import io.helenus.sstable.codec.Snappy;
+import java.util.BitSet;
 import java.util.zip.Deflater;
 import net.jpountz.lz4.LZ4Compressor;
 import net.jpountz.lz4.LZ4JNIFastResetCompressor;
@@ -13,9 +14,19 @@ import org.jspecify.annotations.Nullable;
 /// Less effort is spent on data that barely compresses: when a block has shrunk by less than an eighth, LZ4 looks for
 /// matches only at every second position of the next one. For rows of random bytes that saves a third of its time and
 /// adds 0.2 % to the file.
+///
+/// After a block that has not shrunk, as with images or encrypted values, data blocks that look random are stored without an attempt.
 final class BlockCompressor implements AutoCloseable {
     private static final int THOROUGH = 1;
     private static final int QUICK = 2;
+
+    /// Between two attempts. A sample does not show random values that repeat.
+    private static final int SKIPPED_BLOCKS_MAX = 15;
+
+    private static final int SAMPLE_BYTES = 256;
+
+    /// A random sample has 162 different bytes, with a standard deviation of 5.
+    private static final int RANDOM_DISTINCT_MIN = 148;
 
     private final Compression compression;
     private final @Nullable LZ4Compressor thorough;
@@ -23,6 +34,8 @@ final class BlockCompressor implements AutoCloseable {
     private @Nullable Deflater deflater;
     private byte[] compressed = new byte[0];
     private boolean isHardlySmaller;
+ private int skipsLeft;
+ private final BitSet sampled = new BitSet(1 << Byte.SIZE);
 
     BlockCompressor(Compression compression) {
         this.compression = compression;
@@ -42,7 +55,23 @@ final class BlockCompressor implements AutoCloseable {
                     default -> lz4(raw, rawLength);
                 };
         isHardlySmaller = isHardlySmaller(size, rawLength);
+        skipsLeft = size > rawLength - rawLength / 128 ? SKIPPED_BLOCKS_MAX : 0;
         return size <= compression.lengthMax(rawLength) ? size : -1;
+    }
+
+    /// Whether the next data block is to be stored without a call of [#compress].
+    boolean skips(byte[] raw, int rawLength) {
+        if (skipsLeft == 0) {
+            return false;
+        }
+        skipsLeft--;
+        sampled.clear();
+        // An odd stride does not stay at one byte of fixed-width numbers.
+        int stride = rawLength / SAMPLE_BYTES | 1;
+        for (int i = 0; i < SAMPLE_BYTES && i * stride < rawLength; i++) {
+            sampled.set(raw[i * stride] & 0xff);
+        }
+        return sampled.cardinality() >= RANDOM_DISTINCT_MIN;
     }
 
     /// Whether compression has saved less than an eighth.

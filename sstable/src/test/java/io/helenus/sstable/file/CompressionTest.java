@@ -56,6 +56,28 @@ class CompressionTest {
         return rows;
     }
 
+    @ParameterizedTest
+    @MethodSource("codecs")
+    void skipsMostRandomBlocksButNoText(Compression compression) {
+        Random random = new Random(1);
+        byte[] noise = new byte[10_000];
+        byte[] text = text(10_000);
+        try (BlockCompressor compressor = new BlockCompressor(compression)) {
+            int attempts = 0;
+            for (int i = 0; i < 100; i++) {
+                random.nextBytes(noise);
+                if (!compressor.skips(noise, noise.length)) {
+                    attempts++;
+                    assertThat(compressor.compress(noise, noise.length)).isNegative();
+                }
+            }
+            assertThat(attempts).isBetween(7, 10);
+            assertThat(compressor.skips(text, text.length)).isFalse();
+            assertThat(compressor.compress(text, text.length)).isPositive();
+            assertThat(compressor.skips(noise, noise.length)).isFalse();
+        }
+    }
+
     private static byte[] decompressed(Compression compression, byte[] from, int size, int length) {
         byte[] back = new byte[length];
         int got =

@@ -165,7 +165,7 @@ public final class ModificationPlan {
     }
 
     /// Whether it names one row by its whole primary key.
-    boolean isOneRow() {
+    public boolean isOneRow() {
         return partitions.isOneKey() && clustering.isOneRow();
     }
 

@@ -35,6 +35,10 @@ public final class MutationCollector implements MutationTarget, PartitionAdmissi
         Part(ReplicatedTable table) {
             this.table = table;
         }
+
+        boolean isFor(ReplicatedTable other, byte[] otherKey, int offset, int length) {
+            return table.isSame(other) && Arrays.equals(key.array(), 0, key.length(), otherKey, offset, offset + length);
+        }
     }
 
     private final List<Part> parts = new ArrayList<>();
@@ -62,12 +66,13 @@ public final class MutationCollector implements MutationTarget, PartitionAdmissi
     public MutationWriter partition(
             TableSchema table, long token, byte[] key, int offset, int length) {
         ReplicatedTable current = Preconditions.present(into, "No table was given");
+        if (count > 0 && parts.get(count - 1).isFor(current, key, offset, length)) {
+            return parts.get(count - 1).writer;
+        }
         List<Part> same = byToken.computeIfAbsent(token, _ -> new ArrayList<>(1));
         for (Part part : same) {
-            if (part.table.isSame(current)
-                    && Arrays.equals(
-                            part.key.array(), 0, part.key.length(), key, offset, offset + length)) {
-                return part.writer;
+            if (part.isFor(current, key, offset, length)) {
+return part.writer;
             }
         }
         if (count == parts.size()) {

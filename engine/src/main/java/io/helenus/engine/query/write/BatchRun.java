@@ -140,7 +140,11 @@ final class BatchRun {
             return;
         }
         List<PositionRange> ranges = new ArrayList<>();
-        batch.parts().forEach(part -> ranges.addAll(writtenRanges(part)));
+        for (BatchPart part : batch.parts()) {
+ if (!part.isConditional() || !part.write().plan().isOneRow()) { // otherwise its condition has read the row
+  ranges.addAll(writtenRanges(part));
+ }
+}
         ReadCommand command =
                 Participant.writing(
                                 batch.parts().getFirst().write().table(),

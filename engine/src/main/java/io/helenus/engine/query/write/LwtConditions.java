@@ -20,10 +20,9 @@ import io.helenus.engine.util.Preconditions;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -273,11 +272,11 @@ final class LwtConditions {
         if (conditions.size() == 1) {
             return conditions.getFirst().clause.columns();
         }
-        Set<ColumnSchema> columns = new LinkedHashSet<>();
-        for (Bound condition : conditions) {
-            columns.addAll(condition.clause.columns());
-        }
-        return List.copyOf(columns);
+        Map<String, ColumnSchema> columns = new LinkedHashMap<>();
+for (Bound condition : conditions) {
+ for (ColumnSchema column : condition.clause.columns()) { columns.putIfAbsent(column.name(), column); }
+}
+return new ArrayList<>(columns.values());
     }
 
     /// Columns of the answer if the write is not applied.

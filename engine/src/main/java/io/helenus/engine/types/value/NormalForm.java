@@ -44,7 +44,8 @@ public final class NormalForm {
             return inCollection && isRespelled(nativeType);
         }
         boolean inside = isInside(type, inCollection);
-        return type.subTypes().stream().anyMatch(part -> isNeeded(part, inside));
+        for (CqlType part : type.subTypes()) { if (isNeeded(part, inside)) { return true; } }
+return false;
     }
 
     private static boolean isRespelled(NativeType type) {
@@ -77,12 +78,15 @@ public final class NormalForm {
         if (type instanceof CustomType) {
             return true;
         }
+        if (sortsByBytes(type)) {
+            return ascendsByBytes(type instanceof MapType, value, offset, length);
+        }
         boolean inside = isInside(type, inCollection);
         boolean isMap = type instanceof MapType;
         boolean isKeyed = isMap || type instanceof SetType;
         Elements elements = new Elements().wrap(type, value, offset, length);
-        ByteWriter key = new ByteWriter();
-        ByteWriter previous = new ByteWriter();
+        ByteWriter key = new ByteWriter(0);
+        ByteWriter previous = new ByteWriter(0);
         for (int i = 0; elements.next(); i++) {
             CqlType part = partType(type, i);
             int partOffset = elements.offset();
@@ -100,6 +104,31 @@ public final class NormalForm {
                 previous = key;
                 key = swap;
             }
+        }
+        return true;
+    }
+
+    /// Whether it is a set or map that needs nothing but sorting, by the plain bytes of its keys.
+    private static boolean sortsByBytes(CqlType type) {
+        if (type instanceof SetType || type instanceof MapType map && !isNeeded(map.value(), true)) {
+            CqlType key = partType(type, 0);
+            return key == NativeType.TEXT || key == NativeType.ASCII || key == NativeType.BLOB;
+        }
+        return false;
+    }
+
+    private static boolean ascendsByBytes(boolean isMap, byte[] value, int offset, int length) {
+        int at = offset + Integer.BYTES;
+        int previous = 0;
+        int previousEnd = 0;
+        for (int i = 0, count = Elements.count(value, offset, length); i < count; i++) {
+            int end = partEnd(value, at);
+            if (i > 0 && Arrays.compareUnsigned(value, previous, previousEnd, value, at + Integer.BYTES, end) >= 0) {
+                return false;
+            }
+            previous = at + Integer.BYTES;
+            previousEnd = end;
+            at = isMap ? partEnd(value, end) : end;
         }
         return true;
     }
@@ -186,10 +215,14 @@ public final class NormalForm {
 
     /// Where an element or an entry's key and value lie, with their lengths before them, and where
     /// the encoded key does.
-    private record Entry(int order, int key, int value, int end, int sortKey, int sortKeyEnd) {}
+    private record Entry(int key, int value, int end, int sortKey, int sortKeyEnd) {}
 
     private static void writeSorted(
             CqlType type, CqlType keyType, byte[] value, int offset, int length, ByteWriter out) {
+        if (sortsByBytes(type)) {
+            writeSortedByBytes(type instanceof MapType, value, offset, length, out);
+            return;
+        }
         ByteWriter parts = new ByteWriter(length);
         writeParts(type, true, value, offset, length, parts);
         byte[] bytes = parts.array();
@@ -206,23 +239,28 @@ public final class NormalForm {
             if (type instanceof MapType) {
                 at = partEnd(bytes, at);
             }
-            entries[i] = new Entry(i, keyAt, valueAt, at, sortKeyAt, keys.length());
+            entries[i] = new Entry(keyAt, valueAt, at, sortKeyAt, keys.length());
         }
-        byte[] keyBytes = keys.array();
-        Arrays.sort(
-                entries,
-                (a, b) -> {
-                    int order = compareKeys(keyBytes, a, b);
-                    return order != 0 ? order : Integer.compare(a.order, b.order);
-                });
-        writeDistinct(entries, keyBytes, bytes, out);
-    }
+        writeDistinct(entries, keys.array(), bytes, out);
+}
+
+private static void writeSortedByBytes(boolean isMap, byte[] value, int offset, int length, ByteWriter out) {
+ Entry[] entries = new Entry[Elements.count(value, offset, length)];
+ int at = offset + Integer.BYTES;
+ for (int i = 0; i < entries.length; i++) {
+  int keyEnd = partEnd(value, at);
+  entries[i] = new Entry(at, keyEnd, isMap ? partEnd(value, keyEnd) : keyEnd, at + Integer.BYTES, keyEnd);
+  at = entries[i].end;
+ }
+ writeDistinct(entries, value, value, out);
+}
 
     private static int partEnd(byte[] bytes, int at) {
         return at + Integer.BYTES + Math.max(ByteWriter.getInt(bytes, at), 0);
     }
 
     private static void writeDistinct(Entry[] entries, byte[] keys, byte[] bytes, ByteWriter out) {
+        Arrays.sort(entries, (a, b) -> compareKeys(keys, a, b)); // stable
         int countAt = ElementWriter.beginCollection(out);
         int written = 0;
         for (int i = 0; i < entries.length; ) {
