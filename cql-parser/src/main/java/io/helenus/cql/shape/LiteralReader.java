@@ -144,7 +144,9 @@ final class LiteralReader {
         }
         if (isLetter(peek(end))) {
             end = wordEnd(end);
-            return DURATION.matcher(text).region(at, end).matches() ? constant(Term.Kind.DURATION, end) : null;
+            return DURATION.matcher(text).region(at, end).matches()
+                    ? constant(Term.Kind.DURATION, end)
+                    : null;
         }
         return constant(end == integerEnd ? Term.Kind.INTEGER : Term.Kind.FLOAT, end);
     }
@@ -220,7 +222,8 @@ final class LiteralReader {
             at = wordEnd(start);
             String name = text.substring(start, at).toLowerCase(Locale.ROOT);
             // A capital P may begin an ISO 8601 duration.
-            boolean isName = isLetter(peek(start)) && peek(start) != 'P' && !CqlWords.isReserved(name);
+            boolean isName =
+                    isLetter(peek(start)) && peek(start) != 'P' && !CqlWords.isReserved(name);
             Term value = isName && take(':') ? value(depth) : null;
             if (value == null) {
                 return null;

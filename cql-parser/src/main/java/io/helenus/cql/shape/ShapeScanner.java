@@ -26,8 +26,29 @@ final class ShapeScanner {
     }
 
     private enum Word {
-        SELECT, INSERT, UPDATE, DELETE, BEGIN, TRANSACTION, FROM, GROUP, ORDER, BY, IN, LIMIT, TTL, TIMESTAMP, JSON, AND,
-        BETWEEN, CONTAINS, CONTEXT, KEY, LIKE, OF, OTHER
+        SELECT,
+        INSERT,
+        UPDATE,
+        DELETE,
+        BEGIN,
+        TRANSACTION,
+        FROM,
+        GROUP,
+        ORDER,
+        BY,
+        IN,
+        LIMIT,
+        TTL,
+        TIMESTAMP,
+        JSON,
+        AND,
+        BETWEEN,
+        CONTAINS,
+        CONTEXT,
+        KEY,
+        LIKE,
+        OF,
+        OTHER
     }
 
     private static final Word[] WORDS = Word.values();
@@ -69,7 +90,8 @@ final class ShapeScanner {
                 }
             }
         }
-        return new StatementShape(text, copied == 0 ? text : key.append(text, copied, at).toString(), slots);
+        return new StatementShape(
+                text, copied == 0 ? text : key.append(text, copied, at).toString(), slots);
     }
 
     private boolean takeSlot() {
@@ -186,7 +208,11 @@ final class ShapeScanner {
             }
             default -> {}
         }
-        return hasBegun && c > ' ' && c != '$' && brackets >= 0 && parentheses + brackets <= NESTING_MAX;
+        return hasBegun
+                && c > ' '
+                && c != '$'
+                && brackets >= 0
+                && parentheses + brackets <= NESTING_MAX;
     }
 
     /// A collection that is not a slot as a whole has none inside.

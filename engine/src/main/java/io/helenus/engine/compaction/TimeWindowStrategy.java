@@ -55,8 +55,7 @@ record TimeWindowStrategy(StrategyOptions.TimeWindow options, TableCompaction.To
             left = left.without(reclaim.files());
         }
         if (options.splits() && situation.whole().size() < TimeWindows.SSTABLES_MAX) {
-            List<SSTableStats> mixed =
-                    left.idle().stream().filter(this::isMixed).toList();
+            List<SSTableStats> mixed = left.idle().stream().filter(this::isMixed).toList();
             addSplits(mixed, picks);
             left = left.without(mixed);
         }
@@ -110,7 +109,8 @@ record TimeWindowStrategy(StrategyOptions.TimeWindow options, TableCompaction.To
                 && CompactionCandidate.bytes(batch) + next.bytes() <= SPLIT_BATCH_BYTES
                 && passes(next) == passes(first)
                 && options.windows().of(next.minTimestamp()) <= options.windows().of(max)
-                && passes(first.minTimestamp(), Math.max(max, next.maxTimestamp())) == passes(first);
+                && passes(first.minTimestamp(), Math.max(max, next.maxTimestamp()))
+                        == passes(first);
     }
 
     private int passes(SSTableStats file) {
@@ -118,7 +118,8 @@ record TimeWindowStrategy(StrategyOptions.TimeWindow options, TableCompaction.To
     }
 
     private int passes(long minTimestamp, long maxTimestamp) {
-        return WindowSplit.passes(options.windows(), OutputBoundaries.SPLIT_OUTPUTS, minTimestamp, maxTimestamp);
+        return WindowSplit.passes(
+                options.windows(), OutputBoundaries.SPLIT_OUTPUTS, minTimestamp, maxTimestamp);
     }
 
     private void addMerges(Situation situation, List<CompactionCandidate> picks) {

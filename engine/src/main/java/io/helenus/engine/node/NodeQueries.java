@@ -58,7 +58,8 @@ final class NodeQueries implements NodeService {
                         opened.prepared(),
                         node.wallMicros(),
                         options.settings().get(Setting.PREPARED_STATEMENTS_MAX),
-                        opened.threads().requests().budget().requestBytesMax() / 2, node.storage().shortcuts());
+                        opened.threads().requests().budget().requestBytesMax() / 2,
+                        node.storage().shortcuts());
         processor =
                 new QueryProcessor(
                         preparation,

@@ -169,7 +169,7 @@ public final class BoundValues {
         copy.offsets = new int[Math.max(1, count)];
         copy.lengths = Arrays.copyOf(lengths, Math.max(1, count));
         copy.count = count;
- copy.literals = literals;
+        copy.literals = literals;
         copy.names = names == null ? null : names.clone();
         int at = 0;
         for (int i = 0; i < count; i++) {

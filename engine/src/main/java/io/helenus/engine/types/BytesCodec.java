@@ -7,8 +7,8 @@ import java.util.HexFormat;
 /// ends the payload.
 abstract class BytesCodec extends ValueCodec {
     private static final int ESCAPE = 0xff;
- private static final long LOW_BITS = 0x0101010101010101L;
- static final long HIGH_BITS = 0x8080808080808080L;
+    private static final long LOW_BITS = 0x0101010101010101L;
+    static final long HIGH_BITS = 0x8080808080808080L;
 
     @Override
     void writePayload(byte[] value, int offset, int length, ByteWriter out) {

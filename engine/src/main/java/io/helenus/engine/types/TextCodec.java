@@ -33,8 +33,8 @@ abstract class TextCodec extends BytesCodec {
             int i = offset;
             while (i < end) {
                 if (i <= end - Long.BYTES && (ByteWriter.getLong(value, i) & HIGH_BITS) == 0) {
- i += Long.BYTES;
-} else if (value[i] >= 0) {
+                    i += Long.BYTES;
+                } else if (value[i] >= 0) {
                     i++;
                 } else {
                     i = sequenceEnd(value, i, end);

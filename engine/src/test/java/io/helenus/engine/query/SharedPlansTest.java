@@ -1,10 +1,13 @@
 package io.helenus.engine.query;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.helenus.engine.Helenus;
+import io.helenus.engine.TestSessions;
 import io.helenus.engine.util.budget.MeasuringAccount;
 import io.helenus.engine.util.shortcut.Shortcut;
+import io.helenus.sstable.model.ByteWriter;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -34,7 +37,9 @@ class SharedPlansTest {
                     values("d", "1|1.50|-2e3|1E+2|12345678901234567890123"),
                     values("b", "0x|0XaB01|null"),
                     values("x", "1h30m|-2mo|5MS"),
-                    values("y", "1234567e-1234-1234-8234-123456789abc|f234567e-1234-4234-8234-123456789abc"),
+                    values(
+                            "y",
+                            "1234567e-1234-1234-8234-123456789abc|f234567e-1234-4234-8234-123456789abc"),
                     values("s", "{}|{'b','a','b'}|{ 'c' }|NULL"),
                     values("l", "[]|[1]|[3, 1, 3]"),
                     values("m", "{}|{1:(1,'a')}|{2 : (null, ''), 1:(0,'b'), 2:(3,'c')}"),
@@ -109,7 +114,10 @@ class SharedPlansTest {
     private static String fill(String pattern, Random random, double oddShare) {
         return HOLE.matcher(pattern)
                 .replaceAll(hole -> {
-                    List<String> from = random.nextDouble() < oddShare ? ODD : Objects.requireNonNull(VALUES.get(hole.group(1)));
+                    List<String> from =
+                            random.nextDouble() < oddShare
+                                    ? ODD
+                                    : Objects.requireNonNull(VALUES.get(hole.group(1)));
                     return Matcher.quoteReplacement(from.get(random.nextInt(from.size())));
                 });
     }
@@ -131,16 +139,24 @@ class SharedPlansTest {
         assertThat(pages(actual, text)).as(text).isEqualTo(pages(expected, text));
     }
 
-    private static long charged(LocalNode node, String text) {
+    /// For binding alone: a surplus value ends the request before its execution.
+    private static long charged(Helenus node, String text) {
+        Request request = new Request().reset(5, new ClientState("test"));
+        request.keyspace = "a";
+        request.values.add(0, 0);
+        var unused = new LoopRequest(node, new SharedReads(), "USE a", _ -> {});
         try (MeasuringAccount account = new MeasuringAccount()) {
-            node.run(text);
+            assertThatThrownBy(() ->
+                            TestSessions.withoutAccounts(node)
+                                    .query(text, request, new ByteWriter(), true, unused))
+                    .hasMessage("Invalid amount of bind variables");
             return account.bytes();
         }
     }
 
     /// Parsing charges memory for each token.
     private boolean skipsParsing(String text) {
-        return charged(actual, text) < charged(expected, text);
+        return charged(sharing, text) < charged(plain, text);
     }
 
     @Test

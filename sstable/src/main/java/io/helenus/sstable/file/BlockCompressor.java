@@ -34,8 +34,8 @@ final class BlockCompressor implements AutoCloseable {
     private @Nullable Deflater deflater;
     private byte[] compressed = new byte[0];
     private boolean isHardlySmaller;
- private int skipsLeft;
- private final BitSet sampled = new BitSet(1 << Byte.SIZE);
+    private int skipsLeft;
+    private final BitSet sampled = new BitSet(1 << Byte.SIZE);
 
     BlockCompressor(Compression compression) {
         this.compression = compression;

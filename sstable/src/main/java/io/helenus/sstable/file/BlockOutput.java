@@ -99,7 +99,9 @@ final class BlockOutput implements AutoCloseable {
     /// @return its offset
     long writeData(ByteWriter raw, @Nullable DictionaryEncoder encoder) throws IOException {
         if (encoder == null) {
-            return compressor.skips(raw.array(), raw.length()) ? writeRaw(raw.array(), raw.length()) : writeCompressed(raw);
+            return compressor.skips(raw.array(), raw.length())
+                    ? writeRaw(raw.array(), raw.length())
+                    : writeCompressed(raw);
         }
         ByteWriter payload = encoder.encode(raw.array(), raw.length());
         return payload == null

@@ -44,7 +44,8 @@ public record WindowSplit(
 
     /// Uses a number of outputs so that the fewest passes remain: one for each window if they suffice, and otherwise most of
     /// them as shared ones. Two passes then split nearly the square of that number.
-    public static WindowSplit ofFewestPasses(TimeWindows windows, int outputs, long minTimestamp, long maxTimestamp) {
+    public static WindowSplit ofFewestPasses(
+            TimeWindows windows, int outputs, long minTimestamp, long maxTimestamp) {
         long first = windows.of(minTimestamp);
         long last = windows.of(maxTimestamp);
         int singles = outputs / SINGLES_SHARE;
@@ -54,7 +55,8 @@ public record WindowSplit(
     }
 
     /// The most passes that [#ofFewestPasses] needs for a complete split.
-    public static int passes(TimeWindows windows, int outputs, long minTimestamp, long maxTimestamp) {
+    public static int passes(
+            TimeWindows windows, int outputs, long minTimestamp, long maxTimestamp) {
         int passes = 1;
         long distance = windows.of(maxTimestamp) - windows.of(minTimestamp);
         for (; Long.compareUnsigned(distance, outputs) >= 0; passes++) {

@@ -64,7 +64,8 @@ public record OutputBoundaries(
                 ? new OutputBoundaries(
                         tokens,
                         sizes,
-                        WindowSplit.ofFewestPasses(windows, SPLIT_OUTPUTS, minTimestamp, maxTimestamp),
+                        WindowSplit.ofFewestPasses(
+                                windows, SPLIT_OUTPUTS, minTimestamp, maxTimestamp),
                         fragments)
                 : this;
     }

@@ -37,7 +37,9 @@ public final class MutationCollector implements MutationTarget, PartitionAdmissi
         }
 
         boolean isFor(ReplicatedTable other, byte[] otherKey, int offset, int length) {
-            return table.isSame(other) && Arrays.equals(key.array(), 0, key.length(), otherKey, offset, offset + length);
+            return table.isSame(other)
+                    && Arrays.equals(
+                            key.array(), 0, key.length(), otherKey, offset, offset + length);
         }
     }
 
@@ -72,7 +74,7 @@ public final class MutationCollector implements MutationTarget, PartitionAdmissi
         List<Part> same = byToken.computeIfAbsent(token, _ -> new ArrayList<>(1));
         for (Part part : same) {
             if (part.isFor(current, key, offset, length)) {
-return part.writer;
+                return part.writer;
             }
         }
         if (count == parts.size()) {

@@ -31,8 +31,10 @@ public record InTerm(CqlType type, List<ValueTerm> each, @Nullable ValueTerm lis
         return switch (values) {
             case InValues.Values(List<Term> terms) -> {
                 ValueTerm shared = binder.bindInList(terms, type);
-if (shared != null) { yield new InTerm(type, List.of(), shared); }
-var each = terms.stream().map(term -> binder.bind(term, receiver)).toList();
+                if (shared != null) {
+                    yield new InTerm(type, List.of(), shared);
+                }
+                var each = terms.stream().map(term -> binder.bind(term, receiver)).toList();
                 yield new InTerm(type, each, null);
             }
             case InValues.Marker(Term.BindMarker marker) -> {

@@ -29,7 +29,7 @@ public final class Preparation {
 
     final SchemaAuthority schemas;
     final Tables tables;
- final SharedPlans sharedPlans;
+    final SharedPlans sharedPlans;
     private final PreparedStatements prepared;
     private final QueryProcessor.PreparedStore preparedStore;
     final WallClock wallMicros;
@@ -43,13 +43,14 @@ public final class Preparation {
             QueryProcessor.PreparedStore preparedStore,
             WallClock wallMicros,
             int preparedMax,
-            long preparedBytesMax, Shortcuts shortcuts) {
+            long preparedBytesMax,
+            Shortcuts shortcuts) {
         this.schemas = schemas;
         this.tables = tables;
         this.preparedStore = preparedStore;
         this.wallMicros = wallMicros;
         prepared = new PreparedStatements(preparedMax, preparedBytesMax);
- sharedPlans = new SharedPlans(tables, shortcuts, preparedBytesMax / 4);
+        sharedPlans = new SharedPlans(tables, shortcuts, preparedBytesMax / 4);
     }
 
     /// The statement with the id of [PreparedId#BYTES] bytes; null if there is none.
@@ -89,17 +90,16 @@ public final class Preparation {
     /// Binds a text to the current schema, without parsing it if it is prepared.
     Statement.Bound bind(String keyspace, String text) {
         PreparedStatement statement = known(keyspace, text);
-        return statement != null
-                ? bound(statement).bound()
-                : bindUnprepared(keyspace, text);
+        return statement != null ? bound(statement).bound() : bindUnprepared(keyspace, text);
     }
 
     Statement.Bound bindUnprepared(@Nullable String keyspace, String text) {
- Statement.Bound shared = sharedPlans.bind(schemas.current(), keyspace, text);
- return shared != null ? shared : bindToCurrent(keyspace, StatementBinder.parse(text), text);
-}
+        Statement.Bound shared = sharedPlans.bind(schemas.current(), keyspace, text);
+        return shared != null ? shared : bindToCurrent(keyspace, StatementBinder.parse(text), text);
+    }
 
-private Statement.Bound bindToCurrent(@Nullable String keyspace, CqlParser.Parsed parsed, String text) {
+    private Statement.Bound bindToCurrent(
+            @Nullable String keyspace, CqlParser.Parsed parsed, String text) {
         Schema schema = schemas.current();
         try {
             return StatementBinder.bind(schema, tables, keyspace, parsed, text);

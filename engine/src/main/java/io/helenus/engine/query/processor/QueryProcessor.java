@@ -191,15 +191,16 @@ public final class QueryProcessor implements RequestHandler {
     @Override
     public Outcome query(
             String text, Request request, ByteWriter body, boolean ioAllowed, Completion later) {
-        Statement.Bound bound =
-                preparation.bindUnprepared(request.effectiveKeyspace(), text);
+        Statement.Bound bound = preparation.bindUnprepared(request.effectiveKeyspace(), text);
         return run(bound, request, body, ioAllowed, later);
     }
 
     private Statement.Bound bind(String text, Schema schema, Request request) {
         String keyspace = request.effectiveKeyspace();
-Statement.Bound shared = preparation.sharedPlans.bind(schema, keyspace, text);
-return shared != null ? shared : StatementBinder.bind(schema, tables, keyspace, StatementBinder.parse(text), text);
+        Statement.Bound shared = preparation.sharedPlans.bind(schema, keyspace, text);
+        return shared != null
+                ? shared
+                : StatementBinder.bind(schema, tables, keyspace, StatementBinder.parse(text), text);
     }
 
     @Override

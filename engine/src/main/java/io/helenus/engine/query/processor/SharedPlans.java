@@ -156,7 +156,9 @@ final class SharedPlans {
         try (MeasuringAccount size = new MeasuringAccount()) {
             Statement.Bound plan = null;
             try {
-                Statement.Bound bound = StatementBinder.bindTemplate(schema, tables, key.keyspace, template.text(), slots);
+                Statement.Bound bound =
+                        StatementBinder.bindTemplate(
+                                schema, tables, key.keyspace, template.text(), slots);
                 plan = slots.areShareable() && isOnStoredRows(bound.statement()) ? bound : null;
             } catch (CqlException e) {
                 if (e.code() != ErrorCode.INVALID && e.code() != ErrorCode.SYNTAX_ERROR) {
@@ -169,6 +171,8 @@ final class SharedPlans {
     }
 
     private static boolean isOnStoredRows(Statement statement) {
-        return statement instanceof Statement.Read || statement instanceof Statement.Write || statement instanceof Statement.Batch;
+        return statement instanceof Statement.Read
+                || statement instanceof Statement.Write
+                || statement instanceof Statement.Batch;
     }
 }

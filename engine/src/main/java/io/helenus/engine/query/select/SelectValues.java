@@ -183,8 +183,11 @@ final class SelectValues {
             }
         }
         LiteralValues literals = values.literals();
-long ofText = literals == null ? plan.fingerprint() : SelectAnalyzer.fingerprint(plan.table(), literals.text(), false);
-return ofText ^ crc.getValue();
+        long ofText =
+                literals == null
+                        ? plan.fingerprint()
+                        : SelectAnalyzer.fingerprint(plan.table(), literals.text(), false);
+        return ofText ^ crc.getValue();
     }
 
     int perPartitionLimit() {

@@ -177,7 +177,8 @@ public sealed interface Statement {
             List<Integer> partitionKeyMarkers,
             boolean callsUsers,
             StatementAccess access,
-            UsingTimeout timeout, @Nullable LiteralValues literals) {
+            UsingTimeout timeout,
+            @Nullable LiteralValues literals) {
         public Bound {
             markers = List.copyOf(markers);
             partitionKeyMarkers = List.copyOf(partitionKeyMarkers);
@@ -186,10 +187,28 @@ public sealed interface Statement {
         /// The statement that has these literals and shares this one's plan.
         public Bound with(LiteralValues own) {
             Statement same = statement;
-            if (statement instanceof Read read && read.sharingKey() instanceof StatementKey key) {
-                same = new Read(read.plan(), read.table(), new StatementKey(key.schemaEpoch(), key.table(), own.text(), key.isMasked()));
+            if (statement instanceof Read read && read.sharingKey() != null) {
+                StatementKey key = read.sharingKey();
+                same =
+                        new Read(
+                                read.plan(),
+                                read.table(),
+                                new StatementKey(
+                                        key.schemaEpoch(),
+                                        key.table(),
+                                        own.text(),
+                                        key.isMasked()));
             }
-            return new Bound(same, own.text(), schema, markers, partitionKeyMarkers, callsUsers, access, timeout, own);
+            return new Bound(
+                    same,
+                    own.text(),
+                    schema,
+                    markers,
+                    partitionKeyMarkers,
+                    callsUsers,
+                    access,
+                    timeout,
+                    own);
         }
 
         /// Index of the marker with this name, or -1.

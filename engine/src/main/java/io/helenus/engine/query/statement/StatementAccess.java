@@ -40,9 +40,9 @@ public final class StatementAccess {
         bound.access().requirement.check(authorizer, role);
         Masked masked = bound.access().masked;
         if (masked == null || authorizer.allows(role, Permission.UNMASK, masked.table)) {
- return bound;
-}
-return bound.literals() == null ? masked.bound() : masked.bound().with(bound.literals());
+            return bound;
+        }
+        return bound.literals() == null ? masked.bound() : masked.bound().with(bound.literals());
     }
 
     /// The masking variant, bound on first use. Threads that race bind equal ones.

@@ -98,7 +98,7 @@ public final class StatementBinder {
     private final boolean appliesMasks;
 
     /// Null unless the text is the template of a shared plan.
- private final @Nullable LiteralSlots slots;
+    private final @Nullable LiteralSlots slots;
 
     private boolean masksCallUsers;
     private UsingTimeout timeout = UsingTimeout.NONE;
@@ -109,8 +109,9 @@ public final class StatementBinder {
             @Nullable String currentKeyspace,
             CqlParser.Parsed parsed,
             String text,
-            boolean appliesMasks, @Nullable LiteralSlots slots) {
- this.slots = slots;
+            boolean appliesMasks,
+            @Nullable LiteralSlots slots) {
+        this.slots = slots;
         this.parsed = parsed;
         this.text = text;
         this.appliesMasks = appliesMasks;
@@ -172,9 +173,15 @@ public final class StatementBinder {
     }
 
     /// Binds a plan that takes the values of the slots from each request, and records their types.
-    public static Statement.Bound bindTemplate(Schema schema, Tables tables, @Nullable String keyspace, String text, LiteralSlots slots) {
+    public static Statement.Bound bindTemplate(
+            Schema schema,
+            Tables tables,
+            @Nullable String keyspace,
+            String text,
+            LiteralSlots slots) {
         CqlParser.Parsed parsed = parse(text);
-        return new StatementBinder(schema, tables, keyspace, parsed, text, false, slots).bind(parsed.statement());
+        return new StatementBinder(schema, tables, keyspace, parsed, text, false, slots)
+                .bind(parsed.statement());
     }
 
     private HiddenCells hidden(TableSchema table) {
@@ -252,7 +259,8 @@ public final class StatementBinder {
                 explained.partitionKeyMarkers(),
                 explained.callsUsers(),
                 explained.access(),
-                timeout, null);
+                timeout,
+                null);
     }
 
     private Statement.Bound select(Select select) {
@@ -336,7 +344,14 @@ public final class StatementBinder {
                 requirement,
                 DataPermissions.resource(returned),
                 () ->
-                        new StatementBinder(schema, tables, currentKeyspace, parsed, text, true, slots == null ? null : slots.unbound())
+                        new StatementBinder(
+                                        schema,
+                                        tables,
+                                        currentKeyspace,
+                                        parsed,
+                                        text,
+                                        true,
+                                        slots == null ? null : slots.unbound())
                                 .bind(parsed.statement()));
     }
 
@@ -368,7 +383,8 @@ public final class StatementBinder {
                 List.of(),
                 false,
                 new StatementAccess(requirement),
-                timeout, null);
+                timeout,
+                null);
     }
 
     private Statement truncate(TableSchema table) {
@@ -431,7 +447,8 @@ public final class StatementBinder {
                 keyMarkers,
                 callsUsers || masksCallUsers,
                 access,
-                timeout, null);
+                timeout,
+                null);
     }
 
     private Statement.Bound batch(Batch batch) {
@@ -443,7 +460,8 @@ public final class StatementBinder {
         ValueTerm timestamp = null;
         boolean callsUsers = false;
         checkUsing(batch);
-        TermBinder ofBatch = new TermBinder(resolver(null), new Functions(List.of()), markers).withSlots(slots);
+        TermBinder ofBatch =
+                new TermBinder(resolver(null), new Functions(List.of()), markers).withSlots(slots);
         timeout = UsingTimeout.bind(using.timeout(), ofBatch, "[batch]", "[batch]");
         for (Modification modification : batch.statements()) {
             TableSchema table = table(modification.table());
@@ -539,7 +557,8 @@ public final class StatementBinder {
         Charge.memory(PLAN_BYTES, PARSED);
         List<CqlType> keyTypes = table.partitionKey().stream().map(ColumnSchema::type).toList();
         UserFunctions users = new UserFunctions(schema, table.keyspace(), tables.functions());
-        return new TermBinder(resolver(table.keyspace()), new Functions(keyTypes, users), markers).withSlots(slots);
+        return new TermBinder(resolver(table.keyspace()), new Functions(keyTypes, users), markers)
+                .withSlots(slots);
     }
 
     private TypeResolver resolver(@Nullable String keyspaceName) {

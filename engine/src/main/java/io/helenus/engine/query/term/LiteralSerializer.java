@@ -45,7 +45,10 @@ final class LiteralSerializer {
 
     private static byte[] @Nullable [] parts(Term term, CqlType type) {
         if (term instanceof Term.ListLiteral(List<Term> elements)) {
-            require(type instanceof ListType || type instanceof VectorType vector && vector.dimension() == elements.size());
+            require(
+                    type instanceof ListType
+                            || type instanceof VectorType vector
+                                    && vector.dimension() == elements.size());
             return elements(elements, type.subTypes().getFirst());
         }
         if (term instanceof Term.SetLiteral(List<Term> elements)) {

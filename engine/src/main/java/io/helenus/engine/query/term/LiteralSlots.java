@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 public final class LiteralSlots {
     /// @param preferred for an argument or a tuple component, the literal's own type, on which the choice of an overload
     ///     may depend; otherwise null
-    private record Receiver(CqlType type, Term.@Nullable Kind kind, @Nullable NativeType preferred) {}
+    private record Receiver(
+            CqlType type, Term.@Nullable Kind kind, @Nullable NativeType preferred) {}
 
     private enum Form {
         CONSTANT,
@@ -57,7 +58,9 @@ public final class LiteralSlots {
 
     /// @return negative if the term is not a slot
     private int slotOf(Term term) {
-        return term instanceof Term.Literal literal ? Collections.binarySearch(offsets, literal.position().offset()) : -1;
+        return term instanceof Term.Literal literal
+                ? Collections.binarySearch(offsets, literal.position().offset())
+                : -1;
     }
 
     /// @param isNested whether the literal is part of another term
@@ -71,15 +74,20 @@ public final class LiteralSlots {
             isRefused |= forms.get(slot) == Form.IN_LIST;
             return bind(slot, new Receiver(type, null, null));
         }
-        // Bytes in place of another type could make the enclosing value invalid, which is a binding error.
-        isRefused |= forms.get(slot) != Form.CONSTANT || literal.kind() == Term.Kind.HEX && type != NativeType.BLOB;
+        // Bytes in place of another type could make the enclosing value invalid, which is a binding
+        // error.
+        isRefused |=
+                forms.get(slot) != Form.CONSTANT
+                        || literal.kind() == Term.Kind.HEX && type != NativeType.BLOB;
         return bind(slot, new Receiver(type, literal.kind(), TermTypes.preferred(literal)));
     }
 
     /// @return null unless a slot for a whole `IN` list begins with this term
     @Nullable ValueTerm bindInList(Term first, CqlType element) {
         int slot = slotOf(first);
-        return slot >= 0 && forms.get(slot) == Form.IN_LIST ? bind(slot, new Receiver(element, null, null)) : null;
+        return slot >= 0 && forms.get(slot) == Form.IN_LIST
+                ? bind(slot, new Receiver(element, null, null))
+                : null;
     }
 
     private ValueTerm bind(int slot, Receiver receiver) {
@@ -118,7 +126,9 @@ public final class LiteralSlots {
                     return null;
                 }
                 values[i] =
-                        slot.isInList() && slot.value() instanceof Term.ListLiteral(List<Term> terms)
+                        slot.isInList()
+                                        && slot.value()
+                                                instanceof Term.ListLiteral(List<Term> terms)
                                 ? LiteralSerializer.inList(terms, receiver.type)
                                 : LiteralSerializer.nullable(slot.value(), receiver.type);
             }

@@ -73,7 +73,9 @@ public final class TermBinder {
 
     /// In a shared plan, one list value for all terms of an `IN`; null if each has to be bound.
     public @Nullable ValueTerm bindInList(List<Term> values, CqlType element) {
-        return slots == null || values.isEmpty() ? null : slots.bindInList(values.getFirst(), element);
+        return slots == null || values.isEmpty()
+                ? null
+                : slots.bindInList(values.getFirst(), element);
     }
 
     public TermTypes termTypes() {
@@ -379,9 +381,9 @@ public final class TermBinder {
                                     receiver.type().cqlName()));
         }
         List<Term> arguments = Functions.arguments(call);
-if (slots != null && call instanceof Term.Arithmetic) {
- arguments.forEach(slots::requireFixed); // their magnitude selects the overload
-}
+        if (slots != null && call instanceof Term.Arithmetic) {
+            arguments.forEach(slots::requireFixed); // their magnitude selects the overload
+        }
         List<ValueTerm> bound = new ArrayList<>(arguments.size());
         for (int i = 0; i < arguments.size(); i++) {
             bound.add(bind(arguments.get(i), argument(receiver, function, i)));

@@ -141,10 +141,13 @@ final class BatchRun {
         }
         List<PositionRange> ranges = new ArrayList<>();
         for (BatchPart part : batch.parts()) {
- if (!part.isConditional() || !part.write().plan().isOneRow()) { // otherwise its condition has read the row
-  ranges.addAll(writtenRanges(part));
- }
-}
+            if (!part.isConditional()
+                    || !part.write()
+                            .plan()
+                            .isOneRow()) { // otherwise its condition has read the row
+                ranges.addAll(writtenRanges(part));
+            }
+        }
         ReadCommand command =
                 Participant.writing(
                                 batch.parts().getFirst().write().table(),

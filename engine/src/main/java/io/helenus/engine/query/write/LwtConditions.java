@@ -273,10 +273,12 @@ final class LwtConditions {
             return conditions.getFirst().clause.columns();
         }
         Map<String, ColumnSchema> columns = new LinkedHashMap<>();
-for (Bound condition : conditions) {
- for (ColumnSchema column : condition.clause.columns()) { columns.putIfAbsent(column.name(), column); }
-}
-return new ArrayList<>(columns.values());
+        for (Bound condition : conditions) {
+            for (ColumnSchema column : condition.clause.columns()) {
+                columns.putIfAbsent(column.name(), column);
+            }
+        }
+        return new ArrayList<>(columns.values());
     }
 
     /// Columns of the answer if the write is not applied.

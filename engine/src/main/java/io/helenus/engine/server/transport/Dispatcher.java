@@ -47,7 +47,16 @@ final class Dispatcher {
     /// The objects of a decoded entry of a batch or a custom payload, which can be many times its size in the message.
     private static final int ENTRY_BYTES = 128;
 
-    private static final String[] LOOP_STATEMENTS = {"SELECT", "INSERT", "UPDATE", "DELETE", "USE", "BEGIN BATCH", "BEGIN UNLOGGED", "BEGIN COUNTER"};
+    private static final String[] LOOP_STATEMENTS = {
+        "SELECT",
+        "INSERT",
+        "UPDATE",
+        "DELETE",
+        "USE",
+        "BEGIN BATCH",
+        "BEGIN UNLOGGED",
+        "BEGIN COUNTER"
+    };
 
     private final LoopState loop;
     private final RequestHandler handler;

@@ -44,8 +44,12 @@ public final class NormalForm {
             return inCollection && isRespelled(nativeType);
         }
         boolean inside = isInside(type, inCollection);
-        for (CqlType part : type.subTypes()) { if (isNeeded(part, inside)) { return true; } }
-return false;
+        for (CqlType part : type.subTypes()) {
+            if (isNeeded(part, inside)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static boolean isRespelled(NativeType type) {
@@ -110,7 +114,8 @@ return false;
 
     /// Whether it is a set or map that needs nothing but sorting, by the plain bytes of its keys.
     private static boolean sortsByBytes(CqlType type) {
-        if (type instanceof SetType || type instanceof MapType map && !isNeeded(map.value(), true)) {
+        if (type instanceof SetType
+                || type instanceof MapType map && !isNeeded(map.value(), true)) {
             CqlType key = partType(type, 0);
             return key == NativeType.TEXT || key == NativeType.ASCII || key == NativeType.BLOB;
         }
@@ -123,7 +128,10 @@ return false;
         int previousEnd = 0;
         for (int i = 0, count = Elements.count(value, offset, length); i < count; i++) {
             int end = partEnd(value, at);
-            if (i > 0 && Arrays.compareUnsigned(value, previous, previousEnd, value, at + Integer.BYTES, end) >= 0) {
+            if (i > 0
+                    && Arrays.compareUnsigned(
+                                    value, previous, previousEnd, value, at + Integer.BYTES, end)
+                            >= 0) {
                 return false;
             }
             previous = at + Integer.BYTES;
@@ -242,18 +250,25 @@ return false;
             entries[i] = new Entry(keyAt, valueAt, at, sortKeyAt, keys.length());
         }
         writeDistinct(entries, keys.array(), bytes, out);
-}
+    }
 
-private static void writeSortedByBytes(boolean isMap, byte[] value, int offset, int length, ByteWriter out) {
- Entry[] entries = new Entry[Elements.count(value, offset, length)];
- int at = offset + Integer.BYTES;
- for (int i = 0; i < entries.length; i++) {
-  int keyEnd = partEnd(value, at);
-  entries[i] = new Entry(at, keyEnd, isMap ? partEnd(value, keyEnd) : keyEnd, at + Integer.BYTES, keyEnd);
-  at = entries[i].end;
- }
- writeDistinct(entries, value, value, out);
-}
+    private static void writeSortedByBytes(
+            boolean isMap, byte[] value, int offset, int length, ByteWriter out) {
+        Entry[] entries = new Entry[Elements.count(value, offset, length)];
+        int at = offset + Integer.BYTES;
+        for (int i = 0; i < entries.length; i++) {
+            int keyEnd = partEnd(value, at);
+            entries[i] =
+                    new Entry(
+                            at,
+                            keyEnd,
+                            isMap ? partEnd(value, keyEnd) : keyEnd,
+                            at + Integer.BYTES,
+                            keyEnd);
+            at = entries[i].end;
+        }
+        writeDistinct(entries, value, value, out);
+    }
 
     private static int partEnd(byte[] bytes, int at) {
         return at + Integer.BYTES + Math.max(ByteWriter.getInt(bytes, at), 0);

@@ -52,7 +52,8 @@ final class PacingRate {
     void update(long[] latencies, long bytes) {
         long requests = Arrays.stream(latencies).sum();
         isIdle = requests < REQUESTS_MIN;
-        lightSeconds = 2 * requests < baselineRequests ? Math.min(lightSeconds + 1, STALE_SECONDS) : 0;
+        lightSeconds =
+                2 * requests < baselineRequests ? Math.min(lightSeconds + 1, STALE_SECONDS) : 0;
         if (isIdle) {
             excess = 0;
         } else if (bytes < QUIET_BYTES) {
@@ -80,8 +81,8 @@ final class PacingRate {
         }
         Arrays.setAll(baseline, i -> baseline[i] * DECAY + latencies[i]);
         double total = Arrays.stream(baseline).sum();
- baselineRequests += (requests - baselineRequests) * requests / total;
- double allowed = total * SLOW_SHARE;
+        baselineRequests += (requests - baselineRequests) * requests / total;
+        double allowed = total * SLOW_SHARE;
         int bucket = baseline.length - 1;
         while (bucket > 0 && baseline[bucket] <= allowed) {
             allowed -= baseline[bucket--];
@@ -119,7 +120,8 @@ final class PacingRate {
 
     /// Whether the work pauses in the second that begins now.
     boolean pausesIn(long wallSecond) {
-        int period = hasFallen || isStale() || targetMicros == 0 ? PROBE_SECONDS : STEADY_PROBE_SECONDS;
+        int period =
+                hasFallen || isStale() || targetMicros == 0 ? PROBE_SECONDS : STEADY_PROBE_SECONDS;
         return !isIdle && busySeconds >= period / 2 && wallSecond % period == 0;
     }
 }

@@ -170,15 +170,16 @@ public final class ResultFile {
     }
 
     private static Json json(RunResult.Interval interval) {
-        Json.Members json = new Json.Members()
-                .put("second", round(interval.second()))
-                .put("ops_per_s", Math.round(interval.operationsPerSecond()))
-                .put("p50_ms", interval.p50Millis())
-                .put("p99_ms", interval.p99Millis())
-                .put("max_ms", interval.maxMillis())
-                .put("server_cpu_us_per_op", round(interval.serverCpuMicros()));
-List<Json> counts = interval.latencyCounts().stream().<Json>map(Json.Whole::new).toList();
-return counts.isEmpty() ? json : json.put("latency_counts", new Json.Items(counts));
+        Json.Members json =
+                new Json.Members()
+                        .put("second", round(interval.second()))
+                        .put("ops_per_s", Math.round(interval.operationsPerSecond()))
+                        .put("p50_ms", interval.p50Millis())
+                        .put("p99_ms", interval.p99Millis())
+                        .put("max_ms", interval.maxMillis())
+                        .put("server_cpu_us_per_op", round(interval.serverCpuMicros()));
+        List<Json> counts = interval.latencyCounts().stream().<Json>map(Json.Whole::new).toList();
+        return counts.isEmpty() ? json : json.put("latency_counts", new Json.Items(counts));
     }
 
     private static RunResult.Interval interval(Json.Members json) {
@@ -188,7 +189,8 @@ return counts.isEmpty() ? json : json.put("latency_counts", new Json.Items(count
                 json.real("p50_ms"),
                 json.real("p99_ms"),
                 json.real("max_ms"),
-                json.real("server_cpu_us_per_op"), json.items("latency_counts").stream().map(each -> (long) number(each)).toList());
+                json.real("server_cpu_us_per_op"),
+                json.items("latency_counts").stream().map(each -> (long) number(each)).toList());
     }
 
     private static double round(double value) {

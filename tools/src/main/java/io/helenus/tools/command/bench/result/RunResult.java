@@ -68,7 +68,8 @@ public record RunResult(
             double p50Millis,
             double p99Millis,
             double maxMillis,
-            double serverCpuMicros, List<Long> latencyCounts) {}
+            double serverCpuMicros,
+            List<Long> latencyCounts) {}
 
     public double operationsPerSecond() {
         return seconds == 0 ? 0 : counts.operations() / seconds;

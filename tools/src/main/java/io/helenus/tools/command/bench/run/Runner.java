@@ -164,7 +164,8 @@ public final class Runner {
                             latencies.getValueAtPercentile(99) / MICROS_PER_MILLI,
                             latencies.getMaxValue() / MICROS_PER_MILLI,
                             microsEach(
-                                    cpu.since(lastCpu).totalNanos(), operations - lastOperations), countsByQuarterOctave(latencies));
+                                    cpu.since(lastCpu).totalNanos(), operations - lastOperations),
+                            countsByQuarterOctave(latencies));
             intervals.accept(interval);
             if (hasEnded) {
                 return nanos;
@@ -211,7 +212,11 @@ public final class Runner {
     private static List<Long> countsByQuarterOctave(Histogram micros) {
         List<Long> counts = new ArrayList<>();
         for (var each : micros.recordedValues()) {
-            int index = (int) (4 * Math.log((double) Math.max(1, each.getValueIteratedTo())) / Math.log(2));
+            int index =
+                    (int)
+                            (4
+                                    * Math.log((double) Math.max(1, each.getValueIteratedTo()))
+                                    / Math.log(2));
             while (counts.size() <= index) {
                 counts.add(0L);
             }
