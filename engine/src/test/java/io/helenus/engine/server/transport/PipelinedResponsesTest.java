@@ -146,8 +146,9 @@ final class PipelinedResponsesTest {
         try (Helenus node = start();
                 TestClient client = connect(node, 4)) {
             for (int key = 0; key < 100; key++) {
-                String batch = "BEGIN BATCH INSERT INTO t (k) VALUES (" + key + ") APPLY BATCH";
-                pipeline(client, List.of("USE a", batch, "USE b"));
+                // A leading comment sends it to a reader thread.
+                String write = "/**/ INSERT INTO t (k) VALUES (" + key + ")";
+                pipeline(client, List.of("USE a", write, "USE b"));
             }
             assertThat(node.session().execute("SELECT k FROM a.t").rows().size()).isEqualTo(100);
         }
