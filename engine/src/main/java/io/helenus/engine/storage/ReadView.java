@@ -34,6 +34,7 @@ import io.helenus.sstable.model.Projection;
 import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowKeys;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.LongConsumer;
@@ -46,6 +47,8 @@ import org.jspecify.annotations.Nullable;
 public final class ReadView implements AutoCloseable {
     /// Entries that a cursor on an event loop steps over, shadowed ones included.
     private static final int LOOP_STEPS_MAX = 2_048;
+
+    private static final int LARGE_ROW_BYTES = 4 << 10;
 
     /// The cursors of so many SSTables hold megabytes.
     private static final int MANY_SOURCES = 256;
@@ -68,6 +71,7 @@ public final class ReadView implements AutoCloseable {
     private @Nullable MissingRanges missing;
 
     private @Nullable Projection projection;
+    private boolean projectsAllSources;
     private boolean keepsSiblings;
 
     // One for each source; every walk uses them again, however many a read makes.
@@ -124,6 +128,18 @@ public final class ReadView implements AutoCloseable {
     /// @param applied null to omit nothing
     public void project(@Nullable Projection applied) {
         projection = applied;
+        projectsAllSources = true;
+    }
+
+    /// As [#project], but only in the sources that have large rows, so that small rows cost nothing more.
+    ///
+    /// @param unneeded column ids; null to omit nothing
+    public void projectLargeRows(@Nullable BitSet unneeded) {
+        projection =
+                unneeded == null || !context.uses(Shortcut.SKIP_UNSELECTED)
+                        ? null
+                        : new Projection(unneeded);
+        projectsAllSources = false;
     }
 
     /// Attributes the large rows of this view's cursors to a background job.
@@ -269,7 +285,15 @@ public final class ReadView implements AutoCloseable {
     }
 
     private RowCursor projected(RowCursor source) {
-        return projection == null ? source : projection.omitValues(source);
+        return projection != null && (projectsAllSources || hasLargeRows(source))
+                ? projection.omitValues(source)
+                : source;
+    }
+
+    private static boolean hasLargeRows(RowCursor source) {
+        return source instanceof SSTableCursor file
+                && file.metadata().itemBytes()
+                        >= LARGE_ROW_BYTES * (file.metadata().rows() + file.metadata().elements());
     }
 
     private RowCursor merge(RowCursor[] sources, int count, boolean reversed, ReadMode mode) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.helenus.engine.Helenus;
 import io.helenus.engine.config.SettingsException;
+import io.helenus.engine.util.shortcut.Shortcut;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -324,7 +325,10 @@ class ReadLimitsTest {
             writes.add("DELETE FROM t WHERE p = 1");
             node.run(writes.toArray(String[]::new));
             node.run("SELECT * FROM t WHERE p = 1 AND c > 1");
+            assertThat(node.neededIo()).as("it seeks past them").isFalse();
 
+            helenus.storage().shortcuts().setEnabled(Shortcut.SKIP_SHADOWED, false);
+            node.run("SELECT * FROM t WHERE p = 1 AND c > 1");
             assertThat(node.neededIo()).isTrue();
         }
     }

@@ -240,6 +240,9 @@ public final class ReadExecutor implements AutoCloseable {
             boolean isScan = wanted.kind() == ReadCommand.Kind.SCAN;
             mode = !mayWait ? ReadMode.CACHED : isScan ? ReadMode.SCAN : ReadMode.FILL;
             view = wanted.table().store().read(context);
+            if (wanted.kind() != ReadCommand.Kind.ROW) {
+                view.projectLargeRows(wanted.unneeded());
+            }
             hasFarther = false;
             return this;
         }

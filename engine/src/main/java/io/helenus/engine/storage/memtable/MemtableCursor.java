@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// beyond the range, because even an empty range may be covered by one.
 public final class MemtableCursor extends ValueCursor {
     /// A closed cursor keeps no larger buffer.
-    private static final int KEPT_BYTES_MAX = 128 << 10;
+    private static final int KEPT_BYTES_MAX = 512 << 10;
 
     private final MemtableReaders readers;
     private final StripePin pin;
