@@ -422,7 +422,7 @@ public final class ReadView implements AutoCloseable {
         giveBackScanMemory();
     }
 
-    /// The most SSTables that one cursor has read, or else those of the row lookups. Call it after the last cursor.
+    /// The most SSTables that one cursor or row lookup has read. Call it after the last cursor.
     public int sstablesRead() {
         noteLooks();
         return mostLooksOfWalk > 0 ? mostLooksOfWalk : context.looks() - looksAtOpen;
@@ -511,7 +511,9 @@ public final class ReadView implements AutoCloseable {
             long token = RowKeys.token(key, offset);
             missing.requirePresent(token, token);
         }
+        int looks = context.looks();
         context.points.read(from, key, offset, length, wanted, mode, out);
+        mostLooksOfWalk = Math.max(mostLooksOfWalk, context.looks() - looks);
         DroppedCells dropped = hidden;
         if (dropped != null) {
             undropped().trim(out, dropped, key, offset, length);

@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -89,6 +91,7 @@ class ResumedReadsTest {
         node.run(
                 "DELETE FROM k.t WHERE p = 2 AND g IN (1, 9) AND c IN (51, 52, 460)",
                 "DELETE FROM k.t WHERE p = 2 AND g = 5");
+        node.run("UPDATE k.t SET v = 2 WHERE p = 2 AND g IN (0, 13) AND c IN (7, 690)");
         for (int round = 0; round < 2; round++) {
             for (String select :
                     List.of(
@@ -96,6 +99,8 @@ class ResumedReadsTest {
                             "* FROM k.t WHERE p IN ? PER PARTITION LIMIT 530",
                             "c + v FROM k.t WHERE p IN ? AND g IN (0, 1, 2, 3, 4, 6, 7, 9)",
                             "count(*), max(c), s FROM k.t WHERE p IN ?",
+                            "count(*) FROM k.t WHERE p IN ?",
+                            "c FROM k.t WHERE p IN ? AND v > 1 ALLOW FILTERING",
                             "g, sum(c) FROM k.t WHERE p IN ? GROUP BY p, g",
                             "c FROM k.t WHERE p IN ? AND c > 100 ALLOW FILTERING")) {
                 assertSame("SELECT " + select, "[1]", "[1, 2, 3]");
@@ -106,6 +111,30 @@ class ResumedReadsTest {
                     "ALTER TABLE k.t ADD IF NOT EXISTS m set<int>",
                     "UPDATE k.t SET m = {1} WHERE p = 2 AND g = 6 AND c IN (303, 304, 305, 306, 307)");
         }
+    }
+
+    @Test
+    void aLongListOfKeysResumesAtTheNextKey() {
+        String keys =
+                IntStream.range(0, 600)
+                        .mapToObj(Integer::toString)
+                        .collect(Collectors.joining(","));
+        node.run(
+                "CREATE TABLE k.u (p int PRIMARY KEY, v int)",
+                "UPDATE k.u SET v = 1 WHERE p IN (" + keys + ")");
+        assertThat(suspend("SELECT p FROM k.u WHERE p IN (" + keys + ")").finish())
+                .isEqualTo(IntStream.range(0, 600).mapToObj(p -> ": " + p).toList());
+    }
+
+    @Test
+    void aRepeatedSmallScanMovesToTheEventLoop() {
+        node.flushAll();
+        node.execute("SELECT * FROM k.t LIMIT 30", "", 0, null);
+        assertThat(node.neededIo()).isTrue();
+        for (int i = 0; i < 20; i++) {
+            node.execute("SELECT * FROM k.t LIMIT 30", "", 0, null);
+        }
+        assertThat(node.neededIo()).isFalse();
     }
 
     private void assertSame(String select, String small, String large) {

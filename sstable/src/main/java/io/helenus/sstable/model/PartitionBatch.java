@@ -20,6 +20,12 @@ public final class PartitionBatch {
         RowKeys.writePartition(prefixes, token, partitionKey.array(), 0, partitionKey.length());
     }
 
+    /// Adds a partition by its token, length and key.
+    public void addPrefix(ByteWriter prefix) {
+        offsets[count++] = prefixes.length();
+        prefixes.writeBytes(prefix.array(), 0, prefix.length());
+    }
+
     /// Adds a partition of which only the token matters, from the start of a row key.
     public void addToken(byte[] rowKey, int offset) {
         offsets[count++] = prefixes.length();

@@ -53,10 +53,12 @@ public final class RowElements {
     }
 
     void clear() {
+        if (count > 0) {
+            Arrays.fill(slotCount, 0);
+        }
         count = 0;
         elementBytes = 0;
         deletedColumns = 0;
-        Arrays.fill(slotCount, 0);
     }
 
     /// Copies the live element that a cursor is at.
@@ -160,8 +162,10 @@ public final class RowElements {
     }
 
     private void move(int from, int to) {
-        System.arraycopy(fields, from * FIELDS, fields, to * FIELDS, FIELDS);
-        timestamps[to] = timestamps[from];
+        if (from != to) {
+            System.arraycopy(fields, from * FIELDS, fields, to * FIELDS, FIELDS);
+            timestamps[to] = timestamps[from];
+        }
     }
 
     private int field(int element, int field) {

@@ -37,6 +37,7 @@ public final class RowReader {
     private boolean reversed;
     private boolean multiCell;
     private int[] slotOfColumn = new int[0];
+    private int slots;
     private long nowSeconds;
 
     private boolean waiting; // the cursor's current item belongs to the next row
@@ -115,6 +116,7 @@ public final class RowReader {
 
     private void prepare(int[] slotOfColumn, int slots, boolean multiCell, long nowSeconds) {
         this.slotOfColumn = slotOfColumn;
+        this.slots = slots;
         this.multiCell = multiCell;
         this.nowSeconds = nowSeconds;
         waiting = false;
@@ -126,6 +128,7 @@ public final class RowReader {
             cellExpiry = new int[slots];
             elements.setSlots(slots);
         }
+        elements.clear();
         startRow();
     }
 
@@ -155,6 +158,7 @@ public final class RowReader {
     }
 
     /// Moves to the next row that holds anything at all; see [#isLive].
+    @SuppressWarnings("ReferenceEquality") // saves a write barrier
     public boolean next() {
         RowCursor from = cursor;
         if (from == null) {
@@ -180,7 +184,9 @@ public final class RowReader {
             return false;
         }
         if (!multiCell) {
-            keyArray = from.keyArray();
+            if (keyArray != from.keyArray()) {
+                keyArray = from.keyArray();
+            }
             keyOffset = from.keyOffset();
             keyLength = from.keyLength();
             rowBytes = keyLength;
@@ -228,8 +234,10 @@ public final class RowReader {
         rowTombstones = 0;
         rowBytes = 0;
         deletedAsWhole = false;
-        Arrays.fill(cellLength, -1);
-        elements.clear();
+        Arrays.fill(cellLength, 0, slots, -1);
+        if (multiCell) {
+            elements.clear();
+        }
     }
 
     private void endRow() {
@@ -290,10 +298,13 @@ public final class RowReader {
         return RowKeys.startsWith(from.keyArray(), from.keyOffset(), from.keyLength(), keyCopy);
     }
 
+    @SuppressWarnings("ReferenceEquality") // saves a write barrier
     private void readRow(byte[] array, int offset, int length) {
         row.wrap(array, offset, length);
         rowSeen = true;
-        cellArray = array;
+        if (cellArray != array) {
+            cellArray = array;
+        }
         live = row.isLivenessLive(nowSeconds);
         rowBytes += length;
         deletedAsWhole =

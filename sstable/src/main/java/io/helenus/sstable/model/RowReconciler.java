@@ -58,8 +58,13 @@ public final class RowReconciler {
     ///
     /// @return positive for `a`, negative for `b`, 0 if they need [#merge]
     public int superseding(byte[] a, int aOffset, int aLength, byte[] b, int bOffset, int bLength) {
+        if (a[aOffset] < 0) {
+            leftElement.wrap(a, aOffset, aLength);
+            rightElement.wrap(b, bOffset, bLength);
+            return Long.compare(leftElement.timestamp(), rightElement.timestamp());
+        }
         if (((a[aOffset] | b[bOffset]) & ~(Cells.ROW_LIVENESS | Cells.ROW_LIVENESS_EXPIRES)) != 0) {
-            return 0; // elements, row deletions and spellings
+            return 0; // row deletions and spellings
         }
         left.wrap(a, aOffset, aLength);
         right.wrap(b, bOffset, bLength);

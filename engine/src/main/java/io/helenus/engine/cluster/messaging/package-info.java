@@ -142,7 +142,7 @@
 /// |-----------|------:|-------------------------------------------------------------------------|
 /// | length    |     2 | of what follows, checksum included, at most 1024                        |
 /// | oldest    |     1 | version of messages that the sender speaks, 2                           |
-/// | newest    |     1 | version of messages that the sender speaks, 7                           |
+/// | newest    |     1 | version of messages that the sender speaks, 9                           |
 /// | lane      |     1 | 0 urgent, 1 small, 2 large                                              |
 /// | number    |     2 | of the connection among those of its lane                               |
 /// | flags     |     1 | 1 the sender would compress                                             |

@@ -203,8 +203,11 @@ public final class ReadExecution {
             if (worker.reads.isLocal(rows)
                     ? executeLocal(worker, read, request, rows, progress, body, ioAllowed)
                     : worker.select.execute(rows, body)) {
-                plan.history()
-                        .recordCompleted(worker.select.rowsScanned(), worker.select.bytesScanned());
+                if (!plan.isPlainRead()) {
+                    plan.history()
+                            .recordCompleted(
+                                    worker.select.rowsScanned(), worker.select.bytesScanned());
+                }
                 int sstables = localSSTables(worker, rows);
                 meter.read(worker, bound, read, request, sstables, begun);
                 if (ioAllowed) {

@@ -364,6 +364,13 @@ final class PageWriter {
         return true;
     }
 
+    /// Adds a row to the open group several times.
+    void addToGroup(RowValues row, int times) {
+        for (int i = 0; i < times; i++) {
+            group.add(row);
+        }
+    }
+
     private void closeGroup() {
         int start = rows.length();
         group.close(slice, rows);

@@ -34,6 +34,7 @@ final class PartitionsRead {
     private final ReadBudget budget;
     private final ReadGuard guard;
     private final PageWriter page;
+    private final RowLookups lookups;
 
     private int partition;
     private boolean hasRows;
@@ -51,7 +52,9 @@ final class PartitionsRead {
             RowReader reader,
             ReadBudget budget,
             ReadGuard guard,
-            PageWriter page) {
+            PageWriter page,
+            RowLookups lookups) {
+        this.lookups = lookups;
         this.rows = rows;
         this.reader = reader;
         this.budget = budget;
@@ -147,7 +150,12 @@ final class PartitionsRead {
             offerPartition();
             return true;
         }
-        int ranges = commands.command().positions(partition).size();
+        List<PositionRange> positions = commands.command().positions(partition);
+        int ranges = positions.size();
+        byte[] onlyRow = ranges == 1 && lookups.applies() ? positions.getFirst().asRow() : null;
+        if (onlyRow != null) {
+            return lookUp(commands.command(), onlyRow);
+        }
         for (int i = 0; i < ranges; i++) {
             int range = plan.reversed() ? ranges - 1 - i : i;
             if (!readRange(plan, access, range, commands.positions())) {
@@ -159,6 +167,17 @@ final class PartitionsRead {
         }
         if (!hasRows && row.hasStatic() && plan.returnsStaticOnly()) {
             offerPartition();
+        }
+        return true;
+    }
+
+    private boolean lookUp(ReadCommand command, byte[] position) {
+        if (!budget.take()) {
+            return false;
+        }
+        if (lookups.find(rows, command, partition, position)) {
+            isBetweenRows = false;
+            rows.offerRow();
         }
         return true;
     }
@@ -199,6 +218,9 @@ final class PartitionsRead {
                     }
                 }
                 endRow();
+                if (wanted == null && reader.isLive() && !isDone()) {
+                    rows.skipRun(cursor, budget.isOnLoop() ? lastRow : null);
+                }
             } while (budget.take() && !isDone());
             return isDone();
         }

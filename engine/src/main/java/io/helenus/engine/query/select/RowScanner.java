@@ -1,6 +1,7 @@
 package io.helenus.engine.query.select;
 
 import io.helenus.engine.query.Request;
+import io.helenus.engine.query.selector.FetchedColumns;
 import io.helenus.engine.query.selector.RowValues;
 import io.helenus.engine.query.value.Evaluation;
 import io.helenus.engine.query.value.Slice;
@@ -34,6 +35,7 @@ final class RowScanner {
     private final ReadGuard guard;
     private final PageWriter page;
     private final RowCopier copier;
+    private final RowSkipper skipper;
     private final ByteWriter partition = new ByteWriter(256);
     private final ByteWriter key = new ByteWriter(256);
     private final Slice slice = new Slice();
@@ -43,6 +45,7 @@ final class RowScanner {
     private @Nullable SiblingCursor siblings; // over the open cursor, if the table has siblings
     private @Nullable RowSelection selection; // null to read all elements
     private boolean hasWarnedOfSiblings;
+    private boolean wasRejected; // the row that was offered last
     private int keyIndex;
     private int arenaMark;
     private int aggregatedRows; // of the page that an aggregate is in
@@ -61,6 +64,7 @@ final class RowScanner {
         this.guard = guard;
         this.page = page;
         copier = new RowCopier(reader, budget, page);
+        skipper = new RowSkipper(reader, budget);
     }
 
     /// @param selected null unless the cursors come from this node's storage
@@ -71,6 +75,7 @@ final class RowScanner {
         keyIndex = 0;
         aggregatedRows = 0;
         hasWarnedOfSiblings = false;
+        skipper.start(selectPlan, values, evaluation.nowSeconds());
         arenaMark = evaluation.arena().length();
         StoredRow current = row;
         if (current == null) {
@@ -165,6 +170,41 @@ final class RowScanner {
         return copyPlan == null ? 0 : copier.copyRun(copyPlan, cursor, row(), keyIndex);
     }
 
+    /// After [#offerRow]: passes the next rows that are rejected or counted like that one; see [RowSkipper].
+    ///
+    /// @param lastKey if not null, gets the key of each
+    void skipRun(RowCursor cursor, @Nullable ByteWriter lastKey) {
+        if (skipper.filters() && wasRejected) {
+            skipper.run(cursor, Integer.MAX_VALUE, lastKey);
+        } else if (skipper.counts()) {
+            try {
+                skipper.run(cursor, aggregatedPageRows() - aggregatedRows - 1, lastKey);
+            } finally { // after a cache miss, the read resumes behind them
+                aggregatedRows += skipper.passed();
+                page.addToGroup(row(), skipper.passed());
+            }
+        }
+    }
+
+    /// Makes the result of a point lookup the reader's row.
+    ///
+    /// @return whether it is live
+    boolean openRow(ByteWriter rowKey, byte[] value, int offset, int length) {
+        FetchedColumns fetched = plan().fetched();
+        siblings = null;
+        return reader.decidedBy(fetched.deciding())
+                .openRow(
+                        rowKey.array(),
+                        0,
+                        rowKey.length(),
+                        value,
+                        offset,
+                        length,
+                        fetched.slotOfColumnId(),
+                        fetched.slots(),
+                        evaluation.nowSeconds());
+    }
+
     /// Takes over the partition's static row, if it is of interest.
     ///
     /// @param cursor over the partition's static entries, which it closes
@@ -243,7 +283,8 @@ final class RowScanner {
     }
 
     private void offer(byte[] array, int offset, int length) {
-        if (isWanted(row())
+        wasRejected = !isWanted(row());
+        if (!wasRejected
                 && isRanked()
                 && page.take(row(), array, offset, length, keyIndex)
                 && plan().readsAllRows()) {
@@ -275,11 +316,13 @@ final class RowScanner {
 
     /// An aggregate or a sort is held to the limits of a client that reads the same rows page by page.
     private void countAggregated() {
-        Request asked = request();
-        int pageRows = asked.pageSize > 0 ? asked.pageSize : AGGREGATED_PAGE_ROWS;
-        if (++aggregatedRows == pageRows) {
+        if (++aggregatedRows == aggregatedPageRows()) {
             aggregatedRows = 0;
-            guard.endPage(plan(), asked, partition);
+            guard.endPage(plan(), request(), partition);
         }
+    }
+
+    private int aggregatedPageRows() {
+        return request().pageSize > 0 ? request().pageSize : AGGREGATED_PAGE_ROWS;
     }
 }

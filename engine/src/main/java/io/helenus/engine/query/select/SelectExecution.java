@@ -18,7 +18,6 @@ import io.helenus.engine.replication.replica.protocol.IndexNotBuiltException;
 import io.helenus.engine.replication.siblings.SiblingLimit;
 import io.helenus.engine.schema.ColumnKind;
 import io.helenus.engine.storage.ReadView;
-import io.helenus.engine.storage.selection.RowSelection;
 import io.helenus.engine.util.budget.Charge;
 import io.helenus.sstable.model.BlockNotCachedException;
 import io.helenus.sstable.model.ByteWriter;
@@ -44,6 +43,7 @@ public final class SelectExecution {
     private final RowReader reader = new RowReader(Charge.peakOf("the collections of a row"));
     private final ReadBudget budget = new ReadBudget();
     private final Runnable pause = budget::checkpoint;
+    private final RowLookups lookups = new RowLookups();
     private final ReadGuard guard;
     private final PageWriter page;
     private final SelectValues values;
@@ -70,7 +70,7 @@ public final class SelectExecution {
         values = new SelectValues(workspace.evaluation, cipher);
         commands = new CommandWriter(workspace);
         rows = new RowScanner(workspace.evaluation, reader, values, budget, guard, page);
-        partitions = new PartitionsRead(rows, reader, budget, guard, page);
+        partitions = new PartitionsRead(rows, reader, budget, guard, page, lookups);
         tokens = new TokensRead(rows, reader, budget, page);
     }
 
@@ -124,7 +124,7 @@ public final class SelectExecution {
 
     /// The memory that its buffers retain.
     public long bytes() {
-        return page.bytes() + reader.retainedBytes();
+        return page.bytes() + reader.retainedBytes() + lookups.bytes();
     }
 
     /// Begins to execute a plan over stored rows; `workspace.evaluation` has been started for the request.
@@ -142,6 +142,9 @@ public final class SelectExecution {
         }
         bindValues(selectPlan, request);
         ReadCommand command = commands.write(selectPlan, table, values.resumed());
+        if (command.kind() == ReadCommand.Kind.SCAN && selectPlan.isLikelySmall(request)) {
+            command.fillCache();
+        }
         if (selectPlan.returnsMostRows()) {
             // A replica that ended its response between two siblings would split a row over two
             // snapshots.
@@ -257,7 +260,7 @@ public final class SelectExecution {
             guard.restore(suspended.guard);
             from = suspended.position;
         }
-        return execute(stored, commands.command().selection(), from, body);
+        return execute(stored, view, from, body);
     }
 
     /// Saves the progress after [#executeLocal] has used up its budget or missed the cache. Its view is still open.
@@ -288,7 +291,7 @@ public final class SelectExecution {
 
     private boolean execute(
             RowAccess stored,
-            @Nullable RowSelection selection,
+            @Nullable ReadView local,
             PartitionsRead.@Nullable Position from,
             ByteWriter body) {
         SelectPlan selectPlan = plan;
@@ -297,7 +300,8 @@ public final class SelectExecution {
             throw new IllegalStateException("Nothing has begun");
         }
         RowAccess access = UndroppedRows.of(stored, selectPlan.table().droppedCells());
-        rows.start(selectPlan, asked, selection);
+        rows.start(selectPlan, asked, local == null ? null : commands.command().selection());
+        lookups.start(selectPlan, commands.command(), local, budget.isOnLoop());
         try {
             if (selectPlan.simpleRow()) {
                 readRow(selectPlan, asked, access);
@@ -319,19 +323,7 @@ public final class SelectExecution {
             return;
         }
         ByteWriter rowKey = commands.command().key();
-        boolean live =
-                reader.decidedBy(selectPlan.fetched().deciding())
-                        .openRow(
-                                rowKey.array(),
-                                0,
-                                rowKey.length(),
-                                access.rowArray(),
-                                access.rowOffset(),
-                                access.rowLength(),
-                                selectPlan.fetched().slotOfColumnId(),
-                                selectPlan.fetched().slots(),
-                                workspace.evaluation.nowSeconds());
-        if (live) {
+        if (rows.openRow(rowKey, access.rowArray(), access.rowOffset(), access.rowLength())) {
             StoredRow row = rows.row();
             row.atRow();
             page.take(row, rowKey.array(), 0, rowKey.length(), 0);

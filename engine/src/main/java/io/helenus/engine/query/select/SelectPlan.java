@@ -144,17 +144,18 @@ public record SelectPlan(
         }
     }
 
-    /// Whether an event loop should try a request. Later pages and token ranges are usually parts of a full scan, whose
-    /// blocks an event loop would load into the cache.
+    /// Whether an event loop should try a request.
     public boolean startsOnLoop(Request request) {
-        if (isPlainRead()) {
-            return true;
-        }
+        return isPlainRead() || isLikelySmall(request) && !history.hasLeftLoopLately();
+    }
+
+    /// Later pages and token ranges are usually parts of a full scan, however small each is.
+    boolean isLikelySmall(Request request) {
         boolean isPartOfScan =
                 !where.partitions().isKeys()
                         && !where.usesIndexes()
                         && (request.pagingState != null || where.partitions().hasTokenBounds());
-        return history.predictsSmall() && nearest == null && !isPartOfScan;
+        return history.wasSmall() && nearest == null && !isPartOfScan;
     }
 
     /// Whether it reads partitions by their keys, and returns rows as they come.

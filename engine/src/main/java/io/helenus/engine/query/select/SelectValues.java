@@ -114,6 +114,11 @@ final class SelectValues {
         }
     }
 
+    /// The bound filters, in the order of the plan's.
+    List<RowFilter.Check> checks() {
+        return checks;
+    }
+
     /// Whether a row passes the filters of the WHERE clause.
     boolean accepts(SelectPlan plan, RowValues row) {
         for (int i = 0; i < checks.size(); i++) {

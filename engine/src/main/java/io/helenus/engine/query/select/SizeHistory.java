@@ -8,10 +8,15 @@ public final class SizeHistory {
 
     private static final int SMALL_BYTES_MAX = 256 << 10;
 
-    private volatile int smallReadsNeeded = 1;
+    private volatile boolean wasSmall;
+    private volatile int smallReadsNeeded;
 
-    boolean predictsSmall() {
-        return smallReadsNeeded == 0;
+    boolean wasSmall() {
+        return wasSmall;
+    }
+
+    boolean hasLeftLoopLately() {
+        return smallReadsNeeded > 0;
     }
 
     /// An execution had to leave its event loop.
@@ -21,9 +26,12 @@ public final class SizeHistory {
 
     public void recordCompleted(long rowsScanned, long bytesScanned) {
         int needed = smallReadsNeeded;
-        if (needed > 0
-                && rowsScanned <= ReadBudget.LOOP_ROWS_MAX
-                && bytesScanned <= SMALL_BYTES_MAX) {
+        boolean isSmall =
+                rowsScanned <= ReadBudget.LOOP_ROWS_MAX && bytesScanned <= SMALL_BYTES_MAX;
+        if (wasSmall != isSmall) {
+            wasSmall = isSmall;
+        }
+        if (needed > 0 && isSmall) {
             smallReadsNeeded = needed - 1;
         }
     }

@@ -102,6 +102,8 @@ final class TokensRead {
                 rows.offerRow();
                 if (page.isPartitionDone()) {
                     skipPartition();
+                } else if (ranges == null && !page.isDone()) {
+                    rows.skipRun(cursor, null);
                 }
             }
             if (page.isDone()) {

@@ -12,10 +12,19 @@
 /// | `PageWriter`     | writes rows or groups, and enforces the limits                   |
 /// | `SortedRows`     | keeps the top rows of a page that the coordinator sorts          |
 /// | `RowCopier`      | the fast path: copies runs of rows by the plan's `CopyPlan`      |
+/// | `RowSkipper`     | passes runs of rows that are only counted or rejected            |
+/// | `RowLookups`     | reads one row of each partition of an IN by point lookups        |
 /// | `SuppliedPage`   | takes rows from another source, such as a change feed            |
 /// | `SiblingCursor`  | groups the versions of a row, in a table with siblings           |
 /// | `ReadBudget`     | limits the work that one read does on an event loop              |
 /// | `ReadGuard`      | enforces the tombstone and read size thresholds                  |
+///
+/// # Leaving the event loop
+///
+/// A local read by key that uses up its budget or misses the block cache saves its page, its open group and its position
+/// in a `SuspendedRead`, which pins nothing. The next attempt continues from there if the current partition is unchanged
+/// ([io.helenus.engine.replication.replica.PartitionVersion]), and restarts otherwise. Scans, sorts and index queries always
+/// restart, so a plan's `SizeHistory` sends the large ones directly to a reader thread.
 ///
 /// # Paging state
 ///

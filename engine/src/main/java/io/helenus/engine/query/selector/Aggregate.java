@@ -34,6 +34,11 @@ public abstract class Aggregate {
 
     public abstract State start();
 
+    /// Whether it is `COUNT(*)`, whose state uses no value of a row.
+    public final boolean countsRows() {
+        return this instanceof Count count && count.argument == null;
+    }
+
     /// `COUNT(*)`, and `COUNT(x)`, which leaves out nulls.
     static final class Count extends Aggregate {
         private final @Nullable Selector argument;

@@ -43,6 +43,7 @@ public final class ReadCommand {
     private Runnable pause = () -> {};
     private Kind kind = Kind.ROW;
     private boolean reversed;
+    private boolean fillsCache;
     private int expiredSecondsKept;
     private @Nullable List<byte[]> partitionKeys; // null if `key` is the prefix of the only one
     private int prefixOf; // the partition whose prefix is in `key`
@@ -64,6 +65,7 @@ public final class ReadCommand {
         selection = null;
         tombstones = null;
         reversed = false;
+        fillsCache = false;
         expiredSecondsKept = 0;
         partitionKeys = null;
         prefixOf = 0;
@@ -101,6 +103,15 @@ public final class ReadCommand {
 
     @Nullable BitSet unneeded() {
         return unneeded;
+    }
+
+    /// Has a small scan cache its blocks, as a read by key does.
+    public void fillCache() {
+        fillsCache = true;
+    }
+
+    boolean fillsCache() {
+        return fillsCache;
     }
 
     /// Lets the read seek past unselected elements and rows.
@@ -336,6 +347,7 @@ public final class ReadCommand {
         copy.start(kind, table(), columns);
         copy.unneeded = unneeded;
         copy.reversed = reversed;
+        copy.fillsCache = fillsCache;
         copy.expiredSecondsKept = expiredSecondsKept;
         copy.partitionKeys = partitionKeys;
         copy.prefixOf = prefixOf;

@@ -237,7 +237,7 @@ public final class ReadExecutor implements AutoCloseable {
 
         RowAccess open(ReadCommand wanted, boolean mayWait) {
             command = wanted;
-            boolean isScan = wanted.kind() == ReadCommand.Kind.SCAN;
+            boolean isScan = wanted.kind() == ReadCommand.Kind.SCAN && !wanted.fillsCache();
             mode = !mayWait ? ReadMode.CACHED : isScan ? ReadMode.SCAN : ReadMode.FILL;
             view = wanted.table().store().read(context);
             if (wanted.kind() != ReadCommand.Kind.ROW) {

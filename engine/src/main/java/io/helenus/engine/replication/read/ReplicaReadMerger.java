@@ -117,7 +117,7 @@ public final class ReplicaReadMerger implements RowAccess {
             KeyRange segment =
                     new KeyRange(start, Arrays.compareUnsigned(end, to) < 0 ? end : to, false);
             if (!segment.isEmpty()) {
-                ranges.add(segment);
+                ranges.add(command.fillsCache() ? segment.fillingCache() : segment);
                 sets.add(replicas);
             }
         });

@@ -31,8 +31,8 @@
 ///   replicated one.
 /// - A read of one row or a few ranges sends its requests from the event loop, and runs there again when the responses
 ///   have arrived (`AsyncRead`). No thread waits.
-/// - If that read needs read repair or a second round, it restarts on a virtual thread, which blocks. All other
-///   replicated reads start there.
+/// - If that read needs a second round or has too many rows, it continues with its responses on a virtual thread, which
+///   blocks. If the responses differ, it restarts there. Index queries and large scans start there.
 ///
 /// # Requests and merging
 ///
@@ -53,6 +53,9 @@
 /// anything. Such responses are used only if they agree, because then every replica has the cells that keep a row alive.
 /// If they differ, the coordinator requests whole rows for the rest of the page, so read repair never writes an omitted
 /// value. The reads of LWT conditions and of anti-entropy repair are not projected.
+///
+/// From internode version 9, the request also names the selected elements, and the rows per partition that `DISTINCT` or
+/// `PER PARTITION LIMIT` needs ([io.helenus.engine.storage.selection]). What replicas skip counts as omitted.
 ///
 /// # Read repair
 ///

@@ -285,6 +285,6 @@ public final class ReplicaReader {
         if (!mayWait) {
             return ReadMode.CACHED;
         }
-        return range.isScan() ? ReadMode.SCAN : ReadMode.FILL;
+        return range.isScan() && !range.fillsCache ? ReadMode.SCAN : ReadMode.FILL;
     }
 }

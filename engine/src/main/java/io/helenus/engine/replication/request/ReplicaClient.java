@@ -227,7 +227,7 @@ public final class ReplicaClient {
             ReplicaNode from, ReadRequest read, long timeoutNanos, ResponseHandler handler) {
         if (read.selection() != null
                 || read.gaps() != null
-                || read.endsWithRing() && canSelect(from)) {
+                || read.hasScanFlags() && canSelect(from)) {
             request(
                     from.endpoint(),
                     Verb.READ,

@@ -62,6 +62,10 @@ public final class RowResult {
         return deletionTime;
     }
 
+    public long retainedBytes() {
+        return Math.max(length, (long) merged.array().length + scratch.array().length);
+    }
+
     public void clear() {
         array = NOTHING;
         offset = 0;

@@ -2,6 +2,7 @@ package io.helenus.engine.types.value;
 
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.Elements;
+import io.helenus.engine.types.NativeType;
 import io.helenus.engine.util.budget.Charge;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowKeys;
@@ -22,6 +23,11 @@ public final class Comparands {
     private final ByteWriter key;
     private long work;
 
+    /// The width of the only value if it is a signed integer, which is compared without encoding; otherwise 0.
+    private final int integerBytes;
+
+    private final long integer;
+
     /// @param scratch overwritten by every call. A request's conditions share one, because it grows to the size of a
     ///     stored value.
     public Comparands(CqlType type, List<byte[]> values, ByteWriter scratch) {
@@ -34,10 +40,27 @@ public final class Comparands {
             keys[i] = key.toArray();
         }
         Arrays.sort(keys, Arrays::compareUnsigned);
+        boolean isInteger =
+                type == NativeType.INT || type == NativeType.BIGINT || type == NativeType.TIMESTAMP;
+        integerBytes =
+                isInteger && keys.length == 1 && values.getFirst().length == type.fixedLength()
+                        ? type.fixedLength()
+                        : 0;
+        integer = integerBytes == 0 ? 0 : readInteger(values.getFirst(), 0);
+    }
+
+    private long readInteger(byte[] array, int offset) {
+        return integerBytes == Long.BYTES
+                ? ByteWriter.getLong(array, offset)
+                : ByteWriter.getInt(array, offset);
     }
 
     /// The order of a value relative to the least of these.
     public int compare(byte[] array, int offset, int length) {
+        if (length == integerBytes && length > 0) {
+            charge(length);
+            return Long.compare(readInteger(array, offset), integer);
+        }
         encode(array, offset, length);
         return compareWith(keys[0]);
     }
@@ -49,6 +72,9 @@ public final class Comparands {
 
     /// @param length negative for null, which equals none of these
     public boolean contains(byte[] array, int offset, int length) {
+        if (keys.length == 1) {
+            return compare(array, offset, length) == 0;
+        }
         encode(array, offset, length);
         int low = 0;
         int high = keys.length - 1;
@@ -71,11 +97,15 @@ public final class Comparands {
     }
 
     private void encode(byte[] array, int offset, int length) {
+        charge(length);
+        type.encodeKey(array, offset, length, false, key.clear());
+    }
+
+    private void charge(int length) {
         work += STEP_WORK * (1L + searchSteps) + 2L * length;
         if (work > UNCHARGED_WORK_MAX) {
             Charge.work(work);
             work = 0;
         }
-        type.encodeKey(array, offset, length, false, key.clear());
     }
 }

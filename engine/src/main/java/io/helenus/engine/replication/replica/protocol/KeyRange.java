@@ -21,6 +21,9 @@ public final class KeyRange {
     /// If it begins within a row, how many bytes of its start are the key of that row; else 0.
     public final int rowBytes;
 
+    /// Whether the blocks are cached even if it is a scan.
+    public final boolean fillsCache;
+
     public KeyRange(byte[] start, byte[] end, boolean reversed) {
         this(start, end, reversed, null);
     }
@@ -35,6 +38,17 @@ public final class KeyRange {
             boolean reversed,
             @Nullable IndexSearch search,
             int rowBytes) {
+        this(start, end, reversed, search, rowBytes, false);
+    }
+
+    KeyRange(
+            byte[] start,
+            byte[] end,
+            boolean reversed,
+            @Nullable IndexSearch search,
+            int rowBytes,
+            boolean fillsCache) {
+        this.fillsCache = fillsCache;
         this.start = start;
         this.end = end;
         this.reversed = reversed;
@@ -46,6 +60,11 @@ public final class KeyRange {
         byte[] end = new byte[RowKeys.PARTITION_KEY_OFFSET + RowKeys.PARTITION_KEY_BYTES_MAX + 1];
         Arrays.fill(end, (byte) 0xff);
         return end;
+    }
+
+    /// The range of a small scan. Its [#rest] is an ordinary one.
+    public KeyRange fillingCache() {
+        return new KeyRange(start, end, reversed, search, rowBytes, true);
     }
 
     boolean endsWithRing() {

@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// From internode version 4, the top bit of `rows` marks a request as profiled. From version 5, the top bit of
 /// `bytes` marks it as projected. From version 9, the flag `0x10` in `direction` replaces `end` by the end of the ring,
-/// and a projected request may have a [RowSelection] before its ranges:
+/// the flag `0x40` has a scan fill the block cache, and a projected request may have a [RowSelection] before its ranges:
 ///
 /// | field    | type        | meaning                                                    |
 /// |----------|-------------|------------------------------------------------------------|
@@ -69,6 +69,7 @@ public record ReadRequest(
     private static final int WITHIN_ROW = 3;
     private static final int TO_RING_END = 0x10;
     private static final int SELECTION = 0x20;
+    private static final int FILLS_CACHE = 0x40;
     private static final IndexSearch.Kind[] KINDS = IndexSearch.Kind.values();
     private static final int HEADER_BYTES = 2 * Long.BYTES + 4 * Integer.BYTES;
 
@@ -107,16 +108,18 @@ public record ReadRequest(
                 table, rowsMax, bytesMax, grace, ranges, profiled, unneeded, selection, allowed);
     }
 
-    public boolean endsWithRing() {
-        return !ranges.isEmpty() && ranges.getLast().endsWithRing();
+    /// Whether [#encode(boolean)] can use the flags of version 9.
+    public boolean hasScanFlags() {
+        return !ranges.isEmpty()
+                && (ranges.getLast().endsWithRing() || ranges.getLast().fillsCache);
     }
 
     public ByteBuffer encode() {
         return encode(false);
     }
 
-    /// @param omitsRingEnd needs internode version 9
-    public ByteBuffer encode(boolean omitsRingEnd) {
+    /// @param withScanFlags needs internode version 9
+    public ByteBuffer encode(boolean withScanFlags) {
         ByteWriter out = new ByteWriter(128);
         Binary.writeUuid(out, table);
         out.writeInt(profiled ? rowsMax | PROFILED : rowsMax);
@@ -134,8 +137,11 @@ public record ReadRequest(
         }
         for (KeyRange range : ranges) {
             IndexSearch search = range.search;
-            boolean omitsEnd = omitsRingEnd && range.endsWithRing();
-            out.writeByte(direction(range) | (omitsEnd ? TO_RING_END : 0));
+            boolean omitsEnd = withScanFlags && range.endsWithRing();
+            out.writeByte(
+                    direction(range)
+                            | (omitsEnd ? TO_RING_END : 0)
+                            | (withScanFlags && range.fillsCache ? FILLS_CACHE : 0));
             out.writeVarint(range.start.length).writeBytes(range.start);
             if (!omitsEnd) {
                 out.writeVarint(range.end.length).writeBytes(range.end);
@@ -214,12 +220,19 @@ public record ReadRequest(
         List<KeyRange> ranges = new ArrayList<>();
         while (in.hasRemaining()) {
             int flags = in.get();
-            int direction = flags & ~TO_RING_END;
+            int direction = flags & ~(TO_RING_END | FILLS_CACHE);
             byte[] start = bytes(in);
-            byte[] end = flags == direction ? bytes(in) : KeyRange.RING_END;
+            byte[] end = (flags & TO_RING_END) == 0 ? bytes(in) : KeyRange.RING_END;
             IndexSearch search = direction == PLACES ? search(in) : null;
             int rowBytes = direction == WITHIN_ROW ? rowBytes(in, start) : 0;
-            ranges.add(new KeyRange(start, end, direction == DESCENDING, search, rowBytes));
+            ranges.add(
+                    new KeyRange(
+                            start,
+                            end,
+                            direction == DESCENDING,
+                            search,
+                            rowBytes,
+                            (flags & FILLS_CACHE) != 0));
         }
         return new ReadRequest(
                 table,

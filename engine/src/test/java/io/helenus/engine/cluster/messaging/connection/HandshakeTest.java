@@ -44,7 +44,7 @@ final class HandshakeTest {
                 .isEqualTo(
                         "0028" // what follows
                                 + "02" // oldest
-                                + "08" // newest
+                                + "09" // newest
                                 + "02" // large
                                 + "0201" // connection 513
                                 + "01" // compressed
