@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// graphs are built last and an unusable one is discarded. Called on any thread that may do I/O.
 public final class VectorGraphs {
     /// As many vectors are looked at one by one as soon as a graph leads to the nearest.
-    private static final int VECTORS_MIN = 20_000;
+    public static final int VECTORS_MIN = 20_000;
 
     private final Tracker tracker;
     private final IndexedTable table;

@@ -62,6 +62,7 @@ public final class Memtable {
     private final long seed;
     private final List<IndexedTerms> indexes;
     private final List<TermStripes> terms = new ArrayList<>(); // of each index
+    private final List<MemtableVectors> vectors = new ArrayList<>(); // of each index
 
     /// @param random seeds the levels of skip lists
     /// @param indexes that it has a part of
@@ -83,6 +84,7 @@ public final class Memtable {
         seed = random.nextLong();
         stripes = new AtomicReferenceArray<>(1 << stripeBits);
         for (IndexedTerms _ : indexes) {
+            vectors.add(new MemtableVectors(this, terms.size()));
             terms.add(new TermStripes(1 << stripeBits, this::report));
         }
     }
@@ -220,6 +222,11 @@ public final class Memtable {
             index--;
         }
         return index;
+    }
+
+    /// @param index the [#indexOf] a vector index
+    public MemtableVectors vectors(int index) {
+        return vectors.get(index);
     }
 
     TermStripes terms(int index) {

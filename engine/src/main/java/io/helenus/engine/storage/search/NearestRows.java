@@ -3,6 +3,7 @@ package io.helenus.engine.storage.search;
 import io.helenus.engine.storage.ReadContext;
 import io.helenus.engine.storage.ReadView;
 import io.helenus.engine.storage.TableStore;
+import io.helenus.engine.storage.index.VectorGraphs;
 import io.helenus.engine.storage.index.format.IndexSearch;
 import io.helenus.engine.storage.index.format.IndexedEntry;
 import io.helenus.engine.storage.index.format.IndexedTerms;
@@ -17,8 +18,9 @@ import io.helenus.engine.storage.lifecycle.View;
 import io.helenus.engine.storage.memtable.CountedMemtable;
 import io.helenus.engine.storage.memtable.Memtable;
 import io.helenus.engine.storage.memtable.MemtableCursor;
-import io.helenus.engine.storage.memtable.PostingVisit;
+import io.helenus.engine.storage.memtable.MemtableVectors;
 import io.helenus.engine.storage.read.RowResult;
+import io.helenus.engine.util.shortcut.Shortcut;
 import io.helenus.sstable.file.CorruptSSTableException;
 import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.file.SSTableCursor;
@@ -44,6 +46,9 @@ final class NearestRows {
 
     private static final int LOOKS_MIN = 24;
     private static final int GROWTH = 4;
+
+    /// So many of the nearest candidates may be stale without causing another pass.
+    private static final int SPARE_LEADERS = 6;
 
     private final ReadView view;
     private final View parts;
@@ -94,14 +99,20 @@ final class NearestRows {
     /// Their places, in the order of keys.
     List<byte[]> find() {
         int looks = LOOKS_PER_ROW * search.count() + LOOKS_MIN;
+        int leading =
+                context.uses(Shortcut.INDEX_COSTS)
+                        ? search.count() + search.count() / 4 + SPARE_LEADERS
+                        : 0;
         while (true) {
-            Candidates named = new Candidates(looks);
+            Candidates named = new Candidates(looks, leading);
             nameAll(named);
+            context.work().addCursors(parts.memtables.length + parts.sstables.length);
+            context.work().addEntries(named.comparisons());
             int near = 0;
             for (int i = 0; i < named.count(); i++) {
                 read.computeIfAbsent(named.place(i), this::read);
             }
-            float bound = named.bound();
+            float bound = named.completeAbove();
             for (float each : read.values()) {
                 near += !Float.isNaN(each) && each >= bound ? 1 : 0;
             }
@@ -109,6 +120,7 @@ final class NearestRows {
                 return nearest();
             }
             looks *= GROWTH;
+            leading *= GROWTH;
         }
     }
 
@@ -172,14 +184,15 @@ final class NearestRows {
             }
             return;
         }
-        int codeLength = vectors.code().length();
-        new PostingVisit() {
-            @Override
-            protected void take(byte[] array, int offset, int length) {
-                int place = length - Postings.LENGTH_BYTES - codeLength;
-                out.offer(wanted.near(array, offset + place), array, offset, place);
-            }
-        }.run(memtable, number, start, end);
+        MemtableVectors fresh = memtable.vectors(number);
+        long cost = fresh.search(vectors.code(), wanted, start, end, out);
+        // Only an SSTable gets a graph, so a flush bounds the cost of later searches.
+        if (cost >= VectorGraphs.VECTORS_MIN
+                && context.uses(Shortcut.INDEX_COSTS)
+                && memtable == parts.memtables[0].memtable()
+                && fresh.claimFlush()) {
+            var _ = view.table().flush();
+        }
     }
 
     private void name(TableFile sstable, Candidates out) {
@@ -217,7 +230,7 @@ final class NearestRows {
                     @Override
                     protected void add(byte[] array, int length) {
                         int place = length - Postings.LENGTH_BYTES - codeLength;
-                        out.offer(wanted.near(array, place), array, 0, place);
+                        out.offer(out.near(wanted, array, place), array, 0, place);
                     }
                 };
         IndexedEntry entry = new IndexedEntry();

@@ -5,6 +5,7 @@ import io.helenus.engine.storage.index.format.GraphFile;
 import io.helenus.engine.storage.index.format.VectorIndex;
 import io.helenus.engine.storage.index.vector.Candidates;
 import io.helenus.engine.storage.index.vector.QueryVector;
+import io.helenus.engine.storage.index.vector.Sketches;
 import io.helenus.engine.storage.index.vector.VectorSet;
 import io.helenus.sstable.file.ReadBuffer;
 import io.helenus.sstable.file.ReadMode;
@@ -82,7 +83,7 @@ public final class LoadedVectors {
 
     /// Measures the next vectors, as many as both limits allow and at least one.
     ///
-    /// @param linkBytes memory for the links of each
+    /// @param linkBytes memory for the links or the sketch of each
     public static Extent measure(
             FilePostings from, VectorIndex vectors, long linkBytes, int countMax, long bytesMax) {
         int count = 0;
@@ -147,7 +148,10 @@ public final class LoadedVectors {
         while (left > 0 && from != null) {
             int linked = graphs == null ? 0 : graphs.nextCount();
             int count = linked > 0 ? linked : (int) Math.min(left, UNLINKED_MAX);
-            long links = linked > 0 ? (long) vectors.links() * Integer.BYTES : 0;
+            long links =
+                    linked > 0
+                            ? (long) vectors.links() * Integer.BYTES
+                            : Sketches.bytesPerVector(vectors.code());
             Extent extent;
             try (FilePostings ahead = open(part, buffer, from)) {
                 if (ahead == null) {
@@ -224,7 +228,7 @@ public final class LoadedVectors {
                 if (RowKeys.compare(array, offset, place, end, 0, end.length) >= 0) {
                     return true;
                 }
-                out.offer(wanted.near(array, offset + place), array, offset, place);
+                out.offer(out.near(wanted, array, offset + place), array, offset, place);
             }
             return true;
         }

@@ -1,9 +1,17 @@
 package io.helenus.engine.storage.index.vector;
 
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /// Keeps the positions of the nearest vectors found so far, up to the requested number. Not thread-safe.
 public final class Candidates {
+    /// Limits the delay of the first searches of new vectors.
+    private static final int SKETCHES_PER_SEARCH = 4_096;
+
+    private final @Nullable Candidates leaders;
+    private int sketchBudget = SKETCHES_PER_SEARCH;
+    private boolean hasPruned;
+    private long comparisons;
     private final int max;
     private float[] near;
     private byte[][] places;
@@ -11,6 +19,12 @@ public final class Candidates {
 
     /// @param max how many are kept
     public Candidates(int max) {
+        this(max, 0);
+    }
+
+    /// @param leading a [SketchScan] may omit the vectors that are not among so many nearest; 0 to compare all
+    public Candidates(int max, int leading) {
+        leaders = leading == 0 ? null : new Candidates(leading);
         this.max = max;
         near = new float[Math.min(max, 64)];
         places = new byte[near.length][];
@@ -35,6 +49,56 @@ public final class Candidates {
         return isFull() ? near[0] : Float.NEGATIVE_INFINITY;
     }
 
+    /// The similarity above which no vector has been left out.
+    public float completeAbove() {
+        return hasPruned ? pruningBound() : bound();
+    }
+
+    boolean mayPrune() {
+        return leaders != null;
+    }
+
+    float pruningBound() {
+        return leaders != null && isFull() ? leaders.bound() : Float.NEGATIVE_INFINITY;
+    }
+
+    void notePruned() {
+        hasPruned = true;
+    }
+
+    /// @return how many of the wanted sketches this search may compute
+    int takeSketchBudget(int wanted) {
+        int taken = Math.min(wanted, sketchBudget);
+        sketchBudget -= taken;
+        return taken;
+    }
+
+    /// Offers a vector if it is in the searched range.
+    ///
+    /// @return whether it was kept
+    public boolean compare(QueryVector query, CodeList codes, int vector) {
+        if (!codes.isSearched(vector)) {
+            return false;
+        }
+        float similarity = near(query, codes.array(vector), codes.codeOffset(vector));
+        boolean isKept = !isFull() || similarity > bound();
+        if (isKept) {
+            codes.offer(vector, similarity, this);
+        }
+        return isKept;
+    }
+
+    /// [QueryVector#near], counted in [#comparisons].
+    public float near(QueryVector query, byte[] code, int offset) {
+        comparisons++;
+        return query.near(code, offset);
+    }
+
+    /// How many codes have been compared with the query.
+    public long comparisons() {
+        return comparisons;
+    }
+
     /// Not to be changed.
     public byte[] place(int index) {
         return places[index];
@@ -42,6 +106,9 @@ public final class Candidates {
 
     /// Takes a place, if it is near enough. The bytes are lent.
     public void offer(float itsNear, byte[] array, int offset, int length) {
+        if (leaders != null) {
+            leaders.offer(itsNear, array, offset, 0);
+        }
         if (isFull()) {
             if (itsNear > near[0]) {
                 near[0] = itsNear;

@@ -11,6 +11,8 @@ public final class QueryVector {
     private static final int LANE_BITS = 16;
     private static final int TOP = 3 * LANE_BITS;
 
+    final byte[] code;
+    final int codeOffset;
     private final Similarity similarity;
     private final long[] factors; // two for each eight digits
     private final float low;
@@ -27,6 +29,8 @@ public final class QueryVector {
 
     /// @param code of a vector
     QueryVector(VectorCode kind, byte[] code, int offset) {
+        this.code = code;
+        codeOffset = offset;
         similarity = kind.similarity();
         low = VectorCode.getFloat(code, offset);
         step = VectorCode.getFloat(code, offset + VectorCode.STEP_AT);

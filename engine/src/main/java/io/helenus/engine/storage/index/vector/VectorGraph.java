@@ -96,7 +96,8 @@ public final class VectorGraph {
 
     /// The nearest of the vectors that links lead to.
     int nearest(VectorSet set, QueryVector wanted) {
-        SearchResult.NodeScore[] found = find(set, wanted, 1, BEAM_MIN, Bits.ALL);
+        SearchResult.NodeScore[] found =
+                find(set, vector -> set.near(wanted, vector), 1, BEAM_MIN, Bits.ALL);
         return found.length == 0 ? entry : found[0].node;
     }
 
@@ -122,14 +123,19 @@ public final class VectorGraph {
                     }
                 };
         int beam = beam(out.max(), thorough);
-        for (SearchResult.NodeScore each : find(set, wanted, out.max(), beam, accepted)) {
+        ScoreFunction.ExactScoreFunction near =
+                vector -> out.near(wanted, set.array(vector), set.codeOffset(vector));
+        for (SearchResult.NodeScore each : find(set, near, out.max(), beam, accepted)) {
             set.offer(each.node, each.score, out);
         }
     }
 
     private SearchResult.NodeScore[] find(
-            VectorSet set, QueryVector wanted, int count, int beam, Bits accepted) {
-        ScoreFunction.ExactScoreFunction near = vector -> set.near(wanted, vector);
+            VectorSet set,
+            ScoreFunction.ExactScoreFunction near,
+            int count,
+            int beam,
+            Bits accepted) {
         LinkedVectors linked = new LinkedVectors(this, set);
         try (GraphSearcher searcher = new GraphSearcher(linked)) {
             return searcher.search(

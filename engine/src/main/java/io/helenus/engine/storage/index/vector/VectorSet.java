@@ -2,11 +2,13 @@ package io.helenus.engine.storage.index.vector;
 
 import io.helenus.sstable.codec.Checksums;
 import io.helenus.sstable.model.RowKeys;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// The codes of many vectors in memory, in position order. One thread fills it, and then any thread may read it.
-public final class VectorSet {
+public final class VectorSet implements CodeList {
     private static final int PLACE_BYTES = 32; // of most
     private static final int LONG_PLACE_BYTES = 256;
 
@@ -17,6 +19,8 @@ public final class VectorSet {
     private byte[] places;
     private int count;
     private @Nullable VectorGraph graph;
+    private final Sketches sketches = new Sketches(); // empty if there is a graph
+    private @Nullable SketchBasis basis; // guarded by this
 
     /// How many have room in arrays of memory.
     public static int countMax(int codeLength) {
@@ -97,17 +101,38 @@ public final class VectorSet {
             its.search(this, wanted, first, last, thorough, out);
             return;
         }
-        float bound = out.bound();
+        if (its == null && SketchScan.isWorthwhile(kind, last - first, out)) {
+            SketchScan scan = new SketchScan(basis(), wanted, out);
+            scan.add(this, sketches, first, last);
+            long _ = scan.finish();
+            return;
+        }
         for (int i = first; i < last; i++) {
-            float near = near(wanted, i);
-            if (near > bound || !out.isFull()) {
-                offer(i, near, out);
-                bound = out.bound();
-            }
+            boolean _ = out.compare(wanted, this, i);
         }
     }
 
-    void offer(int vector, float near, Candidates out) {
+    private synchronized SketchBasis basis() {
+        if (basis == null) {
+            List<byte[]> samples = new ArrayList<>();
+            sample(kind, count, count / SketchBasis.SAMPLES, samples);
+            basis = new SketchBasis(kind, samples);
+        }
+        return basis;
+    }
+
+    @Override
+    public byte[] array(int vector) {
+        return codes;
+    }
+
+    @Override
+    public int codeOffset(int vector) {
+        return vector * codeLength;
+    }
+
+    @Override
+    public void offer(int vector, float near, Candidates out) {
         int start = vector == 0 ? 0 : ends[vector - 1];
         out.offer(near, places, start, ends[vector] - start);
     }

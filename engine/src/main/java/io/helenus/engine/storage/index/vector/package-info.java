@@ -5,6 +5,13 @@
 /// minimum and maximum component. The codes select candidates; the caller reads those rows and reranks them by
 /// their exact vectors. A small set is scanned exhaustively, and a large one is searched through a JVector graph.
 ///
+/// # Sketches
+///
+/// A scan first consults a sketch of each vector, which exists only in memory: the signs of the vector's difference from
+/// a common centre, after a fixed pseudo-random rotation. Counting bits then estimates the similarity with a known standard
+/// deviation (the method is known as RaBitQ). A code is compared unless its estimate is about three deviations too low, so
+/// vectors that sketches cannot tell apart cost time and not recall.
+///
 /// # Code of a vector
 ///
 /// | field  | bytes | meaning                                                            |
