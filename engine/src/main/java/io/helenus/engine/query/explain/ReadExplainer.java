@@ -118,11 +118,13 @@ public final class ReadExplainer {
         }
     }
 
-    /// Within a partition, only a local read in clustering order uses an index.
+    /// Within a partition, a reverse read uses no index, nor does a replicated read of a transactional table.
     private List<IndexCondition> indexConditions(ReadCommand command, boolean isLocal) {
         boolean isUsed =
                 command.kind() == ReadCommand.Kind.SCAN
-                        || command.isNarrowed() && isLocal && !plan.reversed();
+                        || command.isNarrowed()
+                                && (isLocal || !command.table().isTransactional())
+                                && !plan.reversed();
         return isUsed ? where.indexConditions() : List.of();
     }
 

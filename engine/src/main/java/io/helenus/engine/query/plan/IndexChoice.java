@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Decides, by Apache Cassandra's rules, whether a WHERE clause uses the table's indexes and whether it needs
 /// filtering. In Cassandra a query uses one index, or several storage-attached indexes together, and the remaining
-/// restrictions need filtering. Helenus narrows the read with every applicable index, whatever its kind.
+/// restrictions need filtering. Helenus can narrow the read with every applicable index, whatever its kind.
 public final class IndexChoice {
     private final List<ColumnIndex> indexes;
     private final List<IndexCondition> conditions = new ArrayList<>();

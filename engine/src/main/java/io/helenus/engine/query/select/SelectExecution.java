@@ -156,6 +156,9 @@ public final class SelectExecution {
             command.expectRows((int) Math.min(Integer.MAX_VALUE, wanted + extra));
             budget.allowToFinish(wanted);
         }
+        if (command.isNarrowed() && !selectPlan.readsAllRows() && selectPlan.nearest() == null) {
+            command.expectMatches(page.rowsWanted());
+        }
         if (selectPlan.nearest() != null) {
             nearestAsked = values.limit(selectPlan.limit());
             stale = commands.seekNearest(selectPlan, values.wantedVector(), nearestAsked);

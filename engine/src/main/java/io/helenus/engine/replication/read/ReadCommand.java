@@ -53,6 +53,7 @@ public final class ReadCommand {
     private @Nullable List<List<PositionRange>> positionsOfEach; // null if all have `positions`
     private @Nullable SearchUnion union; // null if the searches are intersected
     private int rowsMax;
+    private int matchesWanted;
     private List<IndexSearch> searches = List.of();
     private @Nullable IndexSearch nearest;
     private @Nullable StaleVectors stale; // of `nearest`
@@ -74,6 +75,7 @@ public final class ReadCommand {
         positionsOfEach = null;
         union = null;
         rowsMax = ROWS_MAX;
+        matchesWanted = Integer.MAX_VALUE;
         searches = List.of();
         nearest = null;
         stale = null;
@@ -83,6 +85,15 @@ public final class ReadCommand {
     /// Says how many rows will do, most likely: another node sends no more at a time.
     public void expectRows(int count) {
         rowsMax = Math.clamp(count, 1, ROWS_MAX);
+    }
+
+    /// Sets how many rows that meet the indexed conditions are likely to complete the page.
+    public void expectMatches(int count) {
+        matchesWanted = count;
+    }
+
+    int matchesWanted() {
+        return matchesWanted;
     }
 
     /// Has replicas send the cells that have expired within so many seconds, instead of tombstones. Needs feature level 7.
@@ -356,6 +367,7 @@ public final class ReadCommand {
         copy.positionsOfEach = positionsOfEach;
         copy.union = union;
         copy.rowsMax = rowsMax;
+        copy.matchesWanted = matchesWanted;
         copy.searches = searches;
         copy.nearest = nearest;
         copy.stale = stale;

@@ -19,8 +19,9 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
-import java.util.TreeSet;
+import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +37,8 @@ final class ReplicaIndexScan extends ForwardingCursor {
         Supplier<ReadRound.Result> places(
                 ReplicaSet replicas, List<KeyRange> searched, int placesMax);
 
-        Supplier<ReadRound.Result> rows(ReplicaSet replicas, List<KeyRange> ranges);
+        /// @param rowsMax of each range; 0 for the limit of the command
+        Supplier<ReadRound.Result> rows(ReplicaSet replicas, List<KeyRange> ranges, int rowsMax);
     }
 
     /// Limits what one request makes a replica search within one timeout.
@@ -44,9 +46,6 @@ final class ReplicaIndexScan extends ForwardingCursor {
 
     /// A vector search needs every segment, and each costs a graph traversal.
     private static final int NEAREST_SEGMENTS_AHEAD = 16;
-
-    private static final int PLACES_FIRST = 128;
-    private static final int PLACES_MAX = 4_096;
 
     /// A condition that names so many times as much as another is left to the rows.
     private static final int DENSER_MAX = 8;
@@ -64,7 +63,8 @@ final class ReplicaIndexScan extends ForwardingCursor {
     private final List<ReplicaSet> sets;
     private final @Nullable SearchUnion union; // null if the searches are intersected
     private byte[] start; // of the keys whose rows have not been requested
-    private int placesMax = PLACES_FIRST;
+    private final IndexScanCosts costs;
+    private int placesMax;
     private int segment;
     private byte @Nullable [] from; // in the segment; null for its begin
     private byte[] partition = {}; // whose static row was asked for last
@@ -77,9 +77,11 @@ final class ReplicaIndexScan extends ForwardingCursor {
     private final Deque<GroupedReads.Sent> placesAhead = new ArrayDeque<>(); // by segment
     private List<IndexSearch> searchesAhead = List.of(); // in the order of its sections
     private final Deque<GroupedReads.Sent> rowsAhead = new ArrayDeque<>();
+    private final Map<KeyRange, CandidateSpan> spansAhead = new HashMap<>();
 
     // What is read at the moment.
     private List<KeyRange> ranges = List.of();
+    private @Nullable CandidateSpan span; // of the only range
     private ReadRound.@Nullable Result result;
     private int firstSection; // of the result, which belongs to the first range
     private int section;
@@ -102,7 +104,9 @@ final class ReplicaIndexScan extends ForwardingCursor {
             List<KeyRange> segments,
             List<ReplicaSet> sets,
             RangeReadAhead ahead,
-            int firstAhead) {
+            int firstAhead,
+            IndexScanCosts costs) {
+        this.costs = costs;
         delegate = new MergeCursor().open(NO_SOURCES, 0, false);
         this.ahead = ahead;
         this.firstAhead = firstAhead;
@@ -120,10 +124,22 @@ final class ReplicaIndexScan extends ForwardingCursor {
         start = segments.getFirst().start;
         IndexSearch search = searches.getFirst();
         nearest = search.isNearest() ? search.count() : 0;
-        if (nearest > 0) {
-            placesMax = nearest + 1; // all at once
-        }
         replicas = sets.getFirst();
+    }
+
+    /// Searches a range of one partition.
+    static ReplicaIndexScan inPartition(
+            Rounds rounds, ReadCommand command, KeyRange range, ReplicaSet replicas) {
+        return new ReplicaIndexScan(
+                rounds,
+                command.searches(),
+                command.union(),
+                false,
+                List.of(range),
+                List.of(replicas),
+                new RangeReadAhead(1),
+                1,
+                IndexScanCosts.of(command));
     }
 
     @Override
@@ -132,12 +148,17 @@ final class ReplicaIndexScan extends ForwardingCursor {
             kind = source().next();
             byte[] end = restAt;
             if (kind != Kind.END && (end == null || isBefore(end))) {
-                if (isBefore(skipped)) {
+                if (span != null && !span.accepts(source()) || isBefore(skipped)) {
                     continue;
                 }
                 return kind;
             }
-            if (end != null) {
+            if (end != null && span != null && !span.isDense()) {
+                List<KeyRange> rest = span.rest(end, restRowBytes);
+                span = null;
+                costs.onSparseSpan();
+                ask(rest);
+            } else if (end != null) {
                 List<KeyRange> rest = new ArrayList<>(ranges.subList(section, ranges.size()));
                 rest.set(0, rest.getFirst().rest(end, restRowBytes));
                 ask(rest);
@@ -175,7 +196,11 @@ final class ReplicaIndexScan extends ForwardingCursor {
 
     private void ask(List<KeyRange> asked) {
         List<GroupedReads.Read> read = List.of(new GroupedReads.Read(replicas, List.copyOf(asked)));
-        begin(GroupedReads.send(read, rounds::rows).getFirst());
+        begin(requestRows(read, span == null ? 0 : span.rowsMax()).getFirst());
+    }
+
+    private List<GroupedReads.Sent> requestRows(List<GroupedReads.Read> reads, int rowsMax) {
+        return GroupedReads.send(reads, (set, asked) -> rounds.rows(set, asked, rowsMax));
     }
 
     private void begin(GroupedReads.Sent sent) {
@@ -225,18 +250,27 @@ final class ReplicaIndexScan extends ForwardingCursor {
         while (rowsAhead.isEmpty() && segment < segments.size()) {
             List<GroupedReads.Read> reads = new ArrayList<>();
             int count = 0;
+            int rowsMax = 0;
+            int enough = Math.min(IndexScanCosts.POSITIONS_FIRST, costs.candidatesWanted());
             do {
                 ReplicaSet owners = sets.get(segment);
                 List<KeyRange> found = findPlaces();
+                count += found.size();
+                CandidateSpan dense = nearest > 0 ? null : costs.span(found);
+                if (dense != null) {
+                    found = List.of(dense.range());
+                    spansAhead.put(found.getFirst(), dense);
+                    rowsMax = Math.max(rowsMax, dense.rowsMax());
+                }
                 if (!found.isEmpty()) {
                     reads.add(new GroupedReads.Read(owners, found));
-                    count += found.size();
                 }
-            } while (count < PLACES_FIRST && from == null && !placesAhead.isEmpty());
-            rowsAhead.addAll(GroupedReads.send(reads, rounds::rows));
+            } while (count < enough && from == null && !placesAhead.isEmpty());
+            rowsAhead.addAll(requestRows(reads, rowsMax));
         }
         GroupedReads.Sent next = rowsAhead.poll();
         if (next != null) {
+            span = spansAhead.remove(next.read().ranges().getFirst());
             begin(next);
         }
         return next != null;
@@ -249,8 +283,8 @@ final class ReplicaIndexScan extends ForwardingCursor {
         KeyRange left = begin == null ? all : new KeyRange(begin, all.end, false);
         Named named = begin == null ? namedAhead(left) : null;
         if (named == null) {
-            named = search(searches, left);
             raisePlacesMax();
+            named = search(searches, left);
         }
         if (union != null) {
             return findInAnyBranch(union, named, left);
@@ -265,17 +299,27 @@ final class ReplicaIndexScan extends ForwardingCursor {
         for (int i : used) {
             rest = earlier(rest, rests.get(i));
         }
+        int smallest = used.getFirst();
+        int smallestSize = Integer.MAX_VALUE;
         for (int i : used) {
-            PositionIterator more =
-                    new PositionList(places(named.answers(), named.section(searches.get(i)), rest));
+            List<byte[]> matches = places(named.answers(), named.section(searches.get(i)), rest);
+            if (matches.size() < smallestSize) {
+                smallest = i;
+                smallestSize = matches.size();
+            }
+            PositionIterator more = new PositionList(matches);
             common = common == null ? more : new PositionIntersection(common, more);
         }
+        List<byte[]> found = all(common);
+        List<Integer> kept =
+                costs.isRedundant(smallestSize, found.size()) ? List.of(smallest) : used;
         for (int i = searches.size() - 1; i >= 0; i--) {
-            if (!used.contains(i)) {
+            // A search that a replica has left out has cost nothing, and may help later.
+            if (!kept.contains(i) && !Arrays.equals(rests.get(i), left.start)) {
                 searches.remove(i);
             }
         }
-        return advance(all(common), rest);
+        return advance(found, rest);
     }
 
     private Named search(List<IndexSearch> some, KeyRange range) {
@@ -287,7 +331,7 @@ final class ReplicaIndexScan extends ForwardingCursor {
 
     /// Unites the positions of all branches, up to the key that every branch has reached.
     private List<KeyRange> findInAnyBranch(SearchUnion any, Named first, KeyRange left) {
-        UnitedPositions united = new UnitedPositions(any, left, PLACES_MAX);
+        UnitedPositions united = new UnitedPositions(any, left, IndexScanCosts.POSITIONS_MAX);
         Named named = first;
         while (true) {
             for (IndexSearch search : named.searches()) {
@@ -309,6 +353,11 @@ final class ReplicaIndexScan extends ForwardingCursor {
 
     /// @param rest where the search of the segment continues; null if it is complete
     private List<KeyRange> advance(List<byte[]> places, byte @Nullable [] rest) {
+        int wanted = costs.candidatesWanted();
+        if (places.size() / 2 > wanted) {
+            return advance(places.subList(0, wanted), places.get(wanted));
+        }
+        costs.addCandidates(places.size());
         assert rest == null || from == null || Arrays.compareUnsigned(from, rest) < 0
                 : "An index search makes no progress";
         // The candidates of a segment may take several responses.
@@ -341,13 +390,12 @@ final class ReplicaIndexScan extends ForwardingCursor {
                 return named; // as if it had been requested alone
             }
         }
+        int missing = 0;
         for (IndexSearch search : searches) {
-            if (Arrays.equals(
-                    rest(named.answers(), named.section(search), whole.start), whole.start)) {
-                return null;
-            }
+            byte[] rest = rest(named.answers(), named.section(search), whole.start);
+            missing += Arrays.equals(rest, whole.start) ? 1 : 0;
         }
-        return named;
+        return missing < (union == null ? searches.size() : 1) ? named : null;
     }
 
     private void searchAhead() {
@@ -358,15 +406,18 @@ final class ReplicaIndexScan extends ForwardingCursor {
             reads.add(new GroupedReads.Read(sets.get(i), searched(searches, segments.get(i))));
         }
         searchesAhead = List.copyOf(searches);
+        raisePlacesMax();
         placesAhead.addAll(
                 GroupedReads.send(
                         reads, (set, searched) -> rounds.places(set, searched, placesMax)));
-        raisePlacesMax();
     }
 
     private void raisePlacesMax() {
-        int most = union == null ? PLACES_MAX : PLACES_MAX / union.branches().size();
-        placesMax = nearest > 0 ? placesMax : Math.clamp(most, PLACES_FIRST, 4 * placesMax);
+        int branches = union == null ? 1 : union.branches().size();
+        placesMax =
+                nearest > 0
+                        ? nearest + 1
+                        : costs.nextPositionsMax(branches, searches.size() > branches);
     }
 
     private static List<KeyRange> searched(List<IndexSearch> searches, KeyRange range) {
@@ -399,7 +450,9 @@ final class ReplicaIndexScan extends ForwardingCursor {
         for (int i = 0; i < reached.length; i++) {
             byte[] rest = rests.get(i);
             boolean isNothing = rest != null && Arrays.equals(rest, within.start);
-            if (!isNothing && reached[i] * DENSER_MAX >= farthest) {
+            // Within one partition, tokens do not measure progress.
+            boolean isBehind = farthest == 0 && rest != null && rests.contains(null);
+            if (!isNothing && !isBehind && reached[i] * DENSER_MAX >= farthest) {
                 sparse.add(i);
             }
         }
@@ -426,7 +479,7 @@ final class ReplicaIndexScan extends ForwardingCursor {
 
     /// All that somebody named for a search, up to where all have.
     private List<byte[]> places(List<ReadResponse> answers, int search, byte @Nullable [] rest) {
-        TreeSet<byte[]> places = new TreeSet<>(Arrays::compareUnsigned);
+        List<byte[]> places = new ArrayList<>();
         for (ReadResponse answer : answers) {
             if (answer.sections() <= search) {
                 continue;
@@ -442,7 +495,14 @@ final class ReplicaIndexScan extends ForwardingCursor {
                 }
             }
         }
-        return List.copyOf(places);
+        places.sort(Arrays::compareUnsigned); // merges the sorted responses
+        List<byte[]> distinct = new ArrayList<>();
+        for (byte[] place : places) {
+            if (distinct.isEmpty() || !Arrays.equals(distinct.getLast(), place)) {
+                distinct.add(place);
+            }
+        }
+        return distinct;
     }
 
     private List<KeyRange> ranges(Collection<byte[]> places) {
@@ -473,6 +533,9 @@ final class ReplicaIndexScan extends ForwardingCursor {
     private void add(byte[] place, int afterLast, List<KeyRange> to) {
         byte[] end = place.clone();
         end[end.length - 1] = (byte) afterLast;
+        if (Arrays.compareUnsigned(end, segments.getLast().end) > 0) {
+            end = segments.getLast().end;
+        }
         boolean isCut = Arrays.compareUnsigned(place, start) < 0;
         KeyRange range = new KeyRange(isCut ? start : place, end, false);
         if (!range.isEmpty()) {

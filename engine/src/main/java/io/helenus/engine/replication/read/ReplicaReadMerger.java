@@ -325,7 +325,8 @@ public final class ReplicaReadMerger implements RowAccess {
                         ranges,
                         sets,
                         scanned,
-                        ahead);
+                        ahead,
+                        IndexScanCosts.of(command));
         places.reportStaleTo(command.staleVectors());
         narrowed = places;
         return places;
@@ -454,6 +455,11 @@ public final class ReplicaReadMerger implements RowAccess {
             if (range.isEmpty()) {
                 restAt = null;
                 current = new MergeCursor().open(new RowCursor[0], 0, range.reversed);
+                return;
+            }
+            if (range.rowBytes == 0 && IndexScanCosts.continuesByIndex(command)) {
+                restAt = null;
+                current = ReplicaIndexScan.inPartition(reads, command, range, replicas);
                 return;
             }
             current = merge(reads.await(reads.begin(replicas, List.of(range))), 0);

@@ -78,7 +78,7 @@ final class ReplicaReads implements ReplicaIndexScan.Rounds {
         if (rules != null && rules.nowSeconds() >= grace.nowSeconds() - 1) {
             gaps = new TombstoneGaps(rules.deciding(), rules.shownRows());
         }
-        rowsMax = command.rowsMax();
+        rowsMax = IndexScanCosts.firstRowsMax(command);
     }
 
     void profileInto(@Nullable ReadProfile into) {
@@ -258,7 +258,11 @@ final class ReplicaReads implements ReplicaIndexScan.Rounds {
     }
 
     @Override
-    public Supplier<ReadRound.Result> rows(ReplicaSet replicas, List<KeyRange> asked) {
+    public Supplier<ReadRound.Result> rows(ReplicaSet replicas, List<KeyRange> asked, int limit) {
+        rowsMax = limit == 0 ? command.rowsMax() : limit;
+        if (limit > IndexScanCosts.POSITIONS_MAX) {
+            bytesMax = Math.min(RESPONSE_BYTES_MAX, 2 * bytesMax);
+        }
         ReadRound round = begin(replicas, asked);
         return () -> await(round);
     }

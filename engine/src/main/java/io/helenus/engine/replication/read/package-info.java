@@ -14,6 +14,7 @@
 /// | `PartitionRanges` | the key ranges of a read by partition key |
 /// | `RangeReadAhead` | how many token ranges a scan requests at a time |
 /// | `ReplicaIndexScan`, `GroupedReads` | an index query across replicas, with one request per replica set |
+/// | `IndexScanCosts`, `CandidateSpan` | its batch sizes, and its scans of dense candidates |
 /// | `SearchUnion`, `UnitedPositions` | the branches of an OR; replicas see only ordinary searches |
 /// | `StaleVectors` | outdated candidates of a vector search, which make the coordinator request more |
 /// | `ReadProfile` | what each replica did, for `EXPLAIN ANALYZE` |

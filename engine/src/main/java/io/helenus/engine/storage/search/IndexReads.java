@@ -55,6 +55,19 @@ public final class IndexReads {
         return count;
     }
 
+    /// The mean over the SSTables. The view need not be pinned.
+    public static long rowsPerPartition(View view) {
+        long rows = 0;
+        long partitions = 0;
+        for (TableFile sstable : view.sstables) {
+            if (sstable.isOpen()) {
+                rows += sstable.reader().metadata().rows();
+                partitions += sstable.reader().metadata().partitions();
+            }
+        }
+        return rows / Math.max(1, partitions);
+    }
+
     /// The fraction of the ring between the tokens of two row keys.
     public static double ringShare(byte[] first, byte[] last) {
         return ((RowKeys.token(last, 0) - RowKeys.token(first, 0)) >>> 1) * 0x1p-63;

@@ -96,7 +96,8 @@ class ReplicaIndexScanTest {
         }
 
         @Override
-        public Supplier<ReadRound.Result> rows(ReplicaSet replicas, List<KeyRange> ranges) {
+        public Supplier<ReadRound.Result> rows(
+                ReplicaSet replicas, List<KeyRange> ranges, int rowsMax) {
             requests++;
             ranges.forEach(range -> asked.add(row(range.start)));
             return result(
@@ -205,7 +206,8 @@ class ReplicaIndexScanTest {
                 segments,
                 sets,
                 new RangeReadAhead(ROWS),
-                firstAhead);
+                firstAhead,
+                new IndexScanCosts(false, ROWS, ROWS));
     }
 
     private static byte[] token(int row) {
