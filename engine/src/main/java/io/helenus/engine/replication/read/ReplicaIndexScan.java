@@ -221,6 +221,9 @@ final class ReplicaIndexScan extends ForwardingCursor {
         section = which;
         restAt = null;
         List<ReadResponse> answers = answered.answers();
+        if (answered.isIdentical(firstSection + which)) {
+            answers = answers.subList(0, 1);
+        }
         if (stale != null && answers.size() > 1) {
             stale.compare(answers, firstSection + which);
         }

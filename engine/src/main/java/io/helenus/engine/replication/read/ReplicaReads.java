@@ -259,6 +259,7 @@ final class ReplicaReads implements ReplicaIndexScan.Rounds {
 
     @Override
     public Supplier<ReadRound.Result> rows(ReplicaSet replicas, List<KeyRange> asked, int limit) {
+        gaps = null; // the index has already passed over the tombstones
         rowsMax = limit == 0 ? command.rowsMax() : limit;
         if (limit > IndexScanCosts.POSITIONS_MAX) {
             bytesMax = Math.min(RESPONSE_BYTES_MAX, 2 * bytesMax);
