@@ -12,7 +12,7 @@
 #   --shapes REGEX        matches whole names; '.*' includes the optional shapes
 #   --warmup SECONDS      before each measurement (3); --cassandra-warmup overrides it for Cassandra
 #   --seconds SECONDS     of each measurement (3); all times may have fractions
-#   --rounds N            (2)
+#   --rounds N            (2); 0 only loads the tables
 #   --cache MIB           Helenus's block cache, such as 8. Runs the reads of SSTables, each on a table of about twice that
 #                         size, except for scan-30-rows and ann-4000
 #   --queue KIND          instead of the shapes, passes --jobs (1000000) through one partition, in steps of --batch (20).

@@ -24,13 +24,15 @@ final class LoadRun {
 
     private final Server server;
     private final Shape shape;
+    private final long nanos;
     private final long deadline;
     private final CountDownLatch running;
 
     private LoadRun(Server server, Shape shape, double seconds) {
         this.server = server;
         this.shape = shape;
-        deadline = System.nanoTime() + (long) (seconds * 1e9);
+        nanos = (long) (seconds * 1e9);
+        deadline = System.nanoTime() + nanos;
         running = new CountDownLatch(shape.clients);
     }
 
@@ -88,10 +90,9 @@ final class LoadRun {
 
     private void pace(int client, PipelinedClient connection) {
         try {
-            for (long due = System.nanoTime() + pause();
-                    due - deadline < 0 && System.nanoTime() - deadline < 0;
-                    due += pause()) {
-                LockSupport.parkNanos(due - System.nanoTime());
+            long start = System.nanoTime(); // of this thread, as a hundred take long to start
+            for (long due = pause(); due < nanos; due += pause()) {
+                LockSupport.parkNanos(start + due - System.nanoTime());
                 connection.executeAtQuorum(
                         (BoundStatement)
                                 shape.requests.next(client, server.sequence.incrementAndGet()));
