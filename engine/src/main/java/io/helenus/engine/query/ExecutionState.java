@@ -17,6 +17,7 @@ public final class ExecutionState {
     }
 
     private @Nullable Progress progress;
+    private boolean measuresAllocation;
     @Nullable RequestAccount account;
     @Nullable UUID tracingId;
 
@@ -41,14 +42,24 @@ public final class ExecutionState {
         return saved == null ? 0 : saved.heldBytes();
     }
 
-    /// The state of a detached request, which shares only the memory account and the progress; null if it has neither.
+    /// Asks for the next attempt to run on a thread whose allocations the JVM counts.
+    public static void measureAllocation(Request request) {
+        request.execution().measuresAllocation = true;
+    }
+
+    public static boolean measuresAllocation(Request request) {
+        return request.execution().measuresAllocation;
+    }
+
+    /// The state of a detached request, without warnings and trace; null if nothing else is set.
     @Nullable ExecutionState forNextAttempt() {
-        if (account == null && progress == null) {
+        if (account == null && progress == null && !measuresAllocation) {
             return null;
         }
         ExecutionState next = new ExecutionState();
         next.account = account;
         next.progress = progress;
+        next.measuresAllocation = measuresAllocation;
         return next;
     }
 

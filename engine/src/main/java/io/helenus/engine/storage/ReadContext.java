@@ -7,6 +7,7 @@ import io.helenus.engine.storage.memtable.MemtableCursor;
 import io.helenus.engine.storage.memtable.MemtablePrefetcher;
 import io.helenus.engine.storage.memtable.MemtableReaders;
 import io.helenus.engine.storage.memtable.MemtableRow;
+import io.helenus.engine.storage.read.NodeReadWork;
 import io.helenus.engine.storage.read.ReadWork;
 import io.helenus.engine.storage.read.ScanMemory;
 import io.helenus.engine.util.shortcut.Shortcut;
@@ -36,6 +37,7 @@ public final class ReadContext implements AutoCloseable {
     private final MemtableReaders readers;
     final ScanMemory scanMemory;
     private final Shortcuts shortcuts;
+    private final NodeReadWork nodeWork;
     private final ReadWork work = new ReadWork();
     final Consumer<TableFile> onRead = this::noteLook;
     private final ReadBuffer buffer = new ReadBuffer();
@@ -58,11 +60,17 @@ public final class ReadContext implements AutoCloseable {
     private @Nullable Set<Long> generations;
 
     ReadContext(
-            ViewPins pins, MemtableReaders readers, ScanMemory scanMemory, Shortcuts shortcuts) {
+            ViewPins pins,
+            MemtableReaders readers,
+            ScanMemory scanMemory,
+            Shortcuts shortcuts,
+            NodeReadWork nodeWork) {
         this.pins = pins;
         this.readers = readers;
         this.scanMemory = scanMemory;
         this.shortcuts = shortcuts;
+        this.nodeWork = nodeWork;
+        nodeWork.register(work);
         pinning = new MemtableCursor(readers);
     }
 
@@ -227,5 +235,6 @@ public final class ReadContext implements AutoCloseable {
             cursor.unregister();
         }
         pinning.unregister();
+        nodeWork.unregister(work);
     }
 }

@@ -21,6 +21,8 @@ import io.helenus.engine.storage.manifest.ManifestEdit;
 import io.helenus.engine.storage.memtable.MemtableMemory;
 import io.helenus.engine.storage.memtable.MemtableReaders;
 import io.helenus.engine.storage.mutation.WriteCallback;
+import io.helenus.engine.storage.read.NodeReadWork;
+import io.helenus.engine.storage.read.ReadWork;
 import io.helenus.engine.storage.read.ScanMemory;
 import io.helenus.engine.storage.tombstone.SpanCache;
 import io.helenus.engine.storage.write.ArrivalMarks;
@@ -75,6 +77,7 @@ public final class StorageEngine implements AutoCloseable {
     private final StoragePacer pacer;
     private final WriteRefusals refusals = new WriteRefusals();
     private final Shortcuts shortcuts = new Shortcuts();
+    private final NodeReadWork readWork = new NodeReadWork();
     private final LoggedWrites writes;
     private final List<Consumer<WriteBatch>> syncedWriteObservers = new CopyOnWriteArrayList<>();
     private final StorageResources resources;
@@ -372,7 +375,13 @@ public final class StorageEngine implements AutoCloseable {
 
     /// For one thread.
     public ReadContext newReadContext() {
-        return new ReadContext(resources.pins(), resources.readers(), scanMemory, shortcuts);
+        return new ReadContext(
+                resources.pins(), resources.readers(), scanMemory, shortcuts, readWork);
+    }
+
+    /// Internal: the work of all reads since the start, including those that precede a write.
+    public ReadWork readWork() {
+        return readWork.total();
     }
 
     /// Internal: lets tests switch the node's optimizations off.

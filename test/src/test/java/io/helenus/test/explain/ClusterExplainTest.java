@@ -54,6 +54,14 @@ final class ClusterExplainTest {
                     .map(Plan::counts)
                     .containsOnly(List.of(2L, 1L, 1L, 2L));
             assertThat(Plan.counts(partition.total())).containsExactly(2L, 1L, 1L, 4L);
+            for (String column : List.of("entries", "cursors", "allocated")) {
+                long[] counts =
+                        partition.rows("replica").stream()
+                                .mapToLong(row -> row.getLong(column))
+                                .toArray();
+                assertThat(Math.min(counts[0], counts[1])).as(column).isGreaterThanOrEqualTo(2);
+                assertThat(partition.total().getLong(column)).isEqualTo(counts[0] + counts[1]);
+            }
             assertThat(
                             scan.rows("replica").stream()
                                     .mapToLong(row -> row.getLong("rows_returned"))

@@ -212,6 +212,9 @@ final class ExplainTest {
                 .map(Plan::counts)
                 .containsExactly(List.of(130L, 10L, 120L, 0L));
         assertThat(plan.rows("replica").getFirst().getLong("bytes")).isPositive();
+        assertThat(plan.total().getLong("entries")).isBetween(130L, 150L);
+        assertThat(plan.total().getLong("cursors")).as("one for each page").isEqualTo(3);
+        assertThat(plan.total().getLong("allocated")).isPositive();
         assertThat(plan.details("hint")).singleElement().asString().startsWith("Tombstones");
     }
 

@@ -24,7 +24,7 @@ public final class MessagingVersion {
     /// Adds the messages of feature level 7.
     public static final int V8 = 8;
 
-    /// Adds the selected elements and the limit per partition to a read.
+    /// Adds the selected elements and the limit per partition to a read, and the work to a profiled response.
     public static final int V9 = 9;
 
     /// The oldest version that this release supports.

@@ -1,8 +1,10 @@
 package io.helenus.engine.node.threads;
 
 import io.helenus.engine.util.budget.RequestBudget;
+import io.helenus.engine.util.threads.MeasuredTask;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -12,10 +14,14 @@ public final class RequestThreads implements Executor {
     /// Further ones wait until others have ended.
     private static final int RUNNING_MAX = 8_192;
 
+    /// Further [MeasuredTask]s run like other requests.
+    private static final int MEASURED_MAX = 2;
+
     private final Executor readers;
     private final RequestBudget budget;
     private final ThreadFactory virtual = NodeThreads.virtualFactory("helenus-request");
     private final AtomicInteger running = new AtomicInteger();
+    private final Semaphore measured = new Semaphore(MEASURED_MAX);
     private volatile boolean isVirtual;
 
     RequestThreads(Executor readers, RequestBudget budget) {
@@ -36,10 +42,31 @@ public final class RequestThreads implements Executor {
     /// @throws RejectedExecutionException if there is too much to do
     @Override
     public void execute(Runnable request) {
-        if (isVirtual || budget.hasLongRunning()) {
+        if (isVirtual
+                && request instanceof MeasuredTask task
+                && task.measuresAllocation()
+                && measured.tryAcquire()) {
+            startMeasured(task);
+        } else if (isVirtual || budget.hasLongRunning()) {
             startVirtual(request);
         } else {
             readers.execute(() -> runPooled(request));
+        }
+    }
+
+    /// The task may wait for replica reads in the same pool, so another thread replaces its own.
+    private void startMeasured(MeasuredTask task) {
+        try {
+            readers.execute(() -> {
+                try {
+                    NodeThreads.replacedDuring(task);
+                } finally {
+                    measured.release();
+                }
+            });
+        } catch (RejectedExecutionException e) {
+            measured.release();
+            throw e;
         }
     }
 

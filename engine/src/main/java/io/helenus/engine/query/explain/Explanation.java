@@ -5,6 +5,7 @@ import io.helenus.engine.query.result.ResultKind;
 import io.helenus.engine.query.result.ResultMetadata;
 import io.helenus.engine.query.term.ColumnSpec;
 import io.helenus.engine.schema.ColumnSchema;
+import io.helenus.engine.storage.read.WorkCounts;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.Names;
 import io.helenus.engine.types.NativeType;
@@ -51,7 +52,8 @@ public final class Explanation {
             long tombstones,
             @Nullable Integer sstables,
             long bytes,
-            long nanos) {}
+            long nanos,
+            WorkCounts work) {}
 
     private record Row(Step step, String detail, @Nullable Cost cost) {}
 
@@ -66,7 +68,10 @@ public final class Explanation {
                     column("tombstones", NativeType.BIGINT),
                     column("sstables", NativeType.INT),
                     column("bytes", NativeType.BIGINT),
-                    column("time_ms", NativeType.DOUBLE));
+                    column("time_ms", NativeType.DOUBLE),
+                    column("entries", NativeType.BIGINT),
+                    column("cursors", NativeType.BIGINT),
+                    column("allocated", NativeType.BIGINT));
     private static final ResultMetadata PLAN = new ResultMetadata(COLUMNS.subList(0, PLAN_COLUMNS));
     private static final ResultMetadata ANALYSIS = new ResultMetadata(COLUMNS);
 
@@ -132,6 +137,17 @@ public final class Explanation {
         body.writeInt(Long.BYTES).writeLong(cost.bytes());
         double millis = Math.round(cost.nanos() / 1e3) / 1e3;
         body.writeInt(Double.BYTES).writeLong(Double.doubleToLongBits(millis));
+        writeCount(cost.work().entries(), body);
+        writeCount(cost.work().cursors(), body);
+        writeCount(cost.work().allocatedBytes(), body);
+    }
+
+    private static void writeCount(long count, ByteWriter body) {
+        if (count == WorkCounts.UNKNOWN) {
+            body.writeInt(NULL);
+        } else {
+            body.writeInt(Long.BYTES).writeLong(count);
+        }
     }
 
     static String names(List<ColumnSchema> columns) {

@@ -13,6 +13,7 @@ import io.helenus.engine.query.select.SelectPlan;
 import io.helenus.engine.query.selector.FetchedColumns;
 import io.helenus.engine.replication.read.ReadExecutor;
 import io.helenus.engine.replication.read.ReadProfile;
+import io.helenus.engine.storage.read.WorkCounts;
 import io.helenus.engine.util.budget.Charge;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.ReadTally;
@@ -54,6 +55,7 @@ public final class ReadAnalysis {
     private long nanos;
     private int sstables;
     private int mostSSTables;
+    private WorkCounts work = WorkCounts.NONE;
 
     /// @param nowSeconds decides what has expired
     public ReadAnalysis(
@@ -93,6 +95,8 @@ public final class ReadAnalysis {
         }
         if (coverage != null) {
             reportReplicas(coverage);
+        } else {
+            work = local.work;
         }
         reportTotal();
         advise();
@@ -100,6 +104,7 @@ public final class ReadAnalysis {
 
     private void measure(Consumer<ByteWriter> readPage, ByteWriter page) {
         int replicatedBefore = profile.replicatedReads();
+        WorkCounts workBefore = reads.workSoFar();
         long start = reads.nanoTime();
         try {
             readPage.accept(page);
@@ -112,18 +117,19 @@ public final class ReadAnalysis {
             rowsScanned += select.rowsScanned();
             tombstones += select.tombstonesRead();
             if (profile.replicatedReads() == replicatedBefore) {
-                addLocalPage(elapsed);
+                addLocalPage(elapsed, reads.workSoFar().minus(workBefore));
             }
         }
     }
 
-    private void addLocalPage(long elapsed) {
+    private void addLocalPage(long elapsed, WorkCounts ofPage) {
         localPages++;
         local.rows += select.rowsScanned();
         local.liveRows += select.rowsRead();
         local.tombstones += select.tombstonesRead();
         local.bytes += select.bytesScanned();
         local.nanos += elapsed;
+        local.work = local.work.plus(ofPage);
         local.addSSTables(profile.localGenerations());
     }
 
@@ -182,7 +188,9 @@ public final class ReadAnalysis {
                         sums.tombstones,
                         sums.sstables(),
                         sums.bytes,
-                        sums.nanos));
+                        sums.nanos,
+                        sums.work));
+        work = work.plus(sums.work);
         int own = Objects.requireNonNullElse(sums.sstables(), 0);
         sstables += own;
         mostSSTables = Math.max(mostSSTables, own);
@@ -193,7 +201,8 @@ public final class ReadAnalysis {
         out.add(
                 Step.TOTAL,
                 count(pages, "page") + (repairs == 0 ? "" : ", " + count(repairs, "read repair")),
-                new Cost(rowsScanned, rowsReturned, tombstones, sstables, resultBytes, nanos));
+                new Cost(
+                        rowsScanned, rowsReturned, tombstones, sstables, resultBytes, nanos, work));
     }
 
     private void advise() {

@@ -5,6 +5,7 @@ import io.helenus.engine.cluster.clock.WriteClock;
 import io.helenus.engine.cluster.disk.Disks;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.query.BoundValues;
+import io.helenus.engine.query.ExecutionState;
 import io.helenus.engine.query.PrefetchQueue;
 import io.helenus.engine.query.Request;
 import io.helenus.engine.query.RequestHandler;
@@ -305,10 +306,14 @@ public final class QueryProcessor implements RequestHandler {
                 RequestAdmission.checkTransaction(request, plan);
                 yield writes.transact(worker, bound, plan, request, values, body);
             }
-            case Statement.Explain explain ->
-                    ioAllowed
-                            ? reads.explain(worker, bound, explain, request, values, body)
-                            : Outcome.NEEDS_IO;
+            case Statement.Explain explain -> {
+                if (explain.analyze()) {
+                    ExecutionState.measureAllocation(request);
+                }
+                yield ioAllowed
+                        ? reads.explain(worker, bound, explain, request, values, body)
+                        : Outcome.NEEDS_IO;
+            }
             case Statement.Truncate truncate ->
                     ioAllowed ? definitions.truncate(truncate, request, later) : Outcome.NEEDS_IO;
             case Statement.Definition definition ->

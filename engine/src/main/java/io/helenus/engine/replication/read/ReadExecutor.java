@@ -15,6 +15,7 @@ import io.helenus.engine.storage.ReadContext;
 import io.helenus.engine.storage.ReadView;
 import io.helenus.engine.storage.index.format.IndexSearch;
 import io.helenus.engine.storage.read.RowResult;
+import io.helenus.engine.storage.read.WorkCounts;
 import io.helenus.engine.storage.search.IndexReads;
 import io.helenus.engine.storage.search.NarrowedCursor;
 import io.helenus.engine.storage.search.SearchPlan;
@@ -131,6 +132,11 @@ public final class ReadExecutor implements AutoCloseable {
     public void profile(@Nullable ReadProfile into) {
         profile = into;
         context.collectGenerations(into == null ? null : into.localGenerations());
+    }
+
+    /// The work of this executor's local reads, and the calling thread's allocation.
+    public WorkCounts workSoFar() {
+        return WorkCounts.soFar(context.work());
     }
 
     /// The node's monotonic clock.

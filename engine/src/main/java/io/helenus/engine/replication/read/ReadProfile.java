@@ -5,6 +5,7 @@ import io.helenus.engine.replication.replica.protocol.KeyRange;
 import io.helenus.engine.replication.replica.protocol.ReadRequest;
 import io.helenus.engine.replication.replica.protocol.ReadResponse;
 import io.helenus.engine.replication.replica.protocol.SSTableTrailer;
+import io.helenus.engine.storage.read.WorkCounts;
 import io.helenus.sstable.model.ReadTally;
 import io.helenus.sstable.model.RowCursor;
 import java.util.Comparator;
@@ -35,6 +36,7 @@ public final class ReadProfile {
         public long tombstones;
         public long bytes;
         public long nanos;
+        public WorkCounts work = WorkCounts.NONE;
         private @Nullable Set<Long> generations;
 
         /// The number of distinct SSTables that it read; null if its release does not report them.
@@ -96,6 +98,9 @@ public final class ReadProfile {
             replica.nanos += response.nanos();
             if (response.trailer() != null) {
                 replica.addSSTables(response.trailer().generations());
+                replica.work = replica.work.plus(response.trailer().work());
+            } else {
+                replica.work = WorkCounts.UNREPORTED;
             }
             countRows(response, replica);
         }

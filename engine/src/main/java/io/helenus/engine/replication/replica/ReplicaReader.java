@@ -14,6 +14,7 @@ import io.helenus.engine.storage.ReadView;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.budget.Job;
+import io.helenus.engine.storage.read.WorkCounts;
 import io.helenus.engine.storage.selection.UnknownLivenessException;
 import io.helenus.engine.storage.tombstone.TombstoneRules;
 import io.helenus.engine.util.metrics.Counts;
@@ -45,6 +46,11 @@ public final class ReplicaReader {
         void answered(ByteWriter answer);
 
         void failed(RuntimeException failure);
+
+        /// False for a coordinator that knows only the [SSTableTrailer] without work.
+        default boolean acceptsWorkCounts() {
+            return true;
+        }
 
         /// Whether the deadline has passed, so that work that has not begun should be dropped.
         default boolean isExpired() {
@@ -96,7 +102,8 @@ public final class ReplicaReader {
         }
         ByteWriter answer = new ByteWriter(256);
         try {
-            if (answer(question, asker, false, answer)) {
+            // A profile counts one attempt, and the caller may be a virtual thread.
+            if (!question.profiled() && answer(question, asker, false, answer)) {
                 asker.answered(answer);
                 return;
             }
@@ -106,7 +113,7 @@ public final class ReplicaReader {
         }
         Trace trace = Trace.current();
         Runnable again = () -> askWithDisk(question, asker);
-        if (trace != null) {
+        if (trace != null && !question.profiled()) {
             trace.add("Block cache miss: restarting the read on a reader thread");
         }
         try {
@@ -157,6 +164,10 @@ public final class ReplicaReader {
         buffers.context.collectGenerations(generations);
         TombstoneGaps gaps = question.gaps();
         TombstoneRules rules = gaps == null ? null : gaps.rules(question.grace());
+        WorkCounts work =
+                question.profiled() && asker.acceptsWorkCounts()
+                        ? WorkCounts.soFar(buffers.context.work())
+                        : null;
         BooleanSupplier hasReadEnough = projection::hasReadEnough;
         try (ReadView view = table.read(buffers.context);
                 ReplicaSearches searches = ReplicaSearches.of(view, question, mayWait)) {
@@ -203,12 +214,15 @@ public final class ReplicaReader {
         } catch (BlockNotCachedException e) {
             return false;
         } finally {
+            if (work != null) {
+                work = WorkCounts.soFar(buffers.context.work()).minus(work);
+            }
             if (mayWait || !idleByStripe.compareAndSet(ThreadStripes.cell(), null, buffers)) {
                 idle.add(buffers);
             }
         }
         if (generations != null) {
-            SSTableTrailer.append(generations, out);
+            SSTableTrailer.append(generations, work, out);
         }
         if (question.unneeded() != null) {
             out.writeByte(projection.hasOmissions() ? 1 : 0);

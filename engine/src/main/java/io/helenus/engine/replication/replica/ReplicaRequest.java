@@ -1,6 +1,7 @@
 package io.helenus.engine.replication.replica;
 
 import io.helenus.engine.cluster.messaging.Message;
+import io.helenus.engine.cluster.messaging.MessagingVersion;
 import io.helenus.engine.cluster.messaging.Messenger;
 import io.helenus.engine.cluster.messaging.Verb;
 import io.helenus.engine.error.CqlException;
@@ -108,6 +109,11 @@ public final class ReplicaRequest extends ReplicaTask
     @Override
     public void applied() {
         answer(NOTHING);
+    }
+
+    @Override
+    public boolean acceptsWorkCounts() {
+        return message.version() >= MessagingVersion.V9;
     }
 
     @Override

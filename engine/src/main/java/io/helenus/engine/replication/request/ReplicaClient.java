@@ -227,7 +227,7 @@ public final class ReplicaClient {
             ReplicaNode from, ReadRequest read, long timeoutNanos, ResponseHandler handler) {
         if (read.selection() != null
                 || read.gaps() != null
-                || read.hasScanFlags() && canSelect(from)) {
+                || (read.hasScanFlags() || read.profiled()) && canSelect(from)) {
             request(
                     from.endpoint(),
                     Verb.READ,

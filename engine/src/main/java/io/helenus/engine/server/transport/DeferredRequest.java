@@ -5,6 +5,7 @@ import io.helenus.engine.cluster.fairness.ServiceLevelScheduler;
 import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.error.ErrorCode;
+import io.helenus.engine.query.ExecutionState;
 import io.helenus.engine.query.Recipient;
 import io.helenus.engine.query.Request;
 import io.helenus.engine.query.RequestHandler;
@@ -16,6 +17,7 @@ import io.helenus.engine.util.budget.RequestAccount;
 import io.helenus.engine.util.budget.WaitTimer;
 import io.helenus.engine.util.metrics.Delay;
 import io.helenus.engine.util.metrics.RequestCounts;
+import io.helenus.engine.util.threads.MeasuredTask;
 import io.helenus.sstable.model.BlockNotCachedException;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.List;
@@ -35,7 +37,7 @@ import org.slf4j.LoggerFactory;
 /// posts [#deliver] to the loop. The hand-overs through executors order the accesses.
 ///
 /// It also stands for the client while the answer is made, wherever that is.
-final class DeferredRequest implements RequestHandler.Completion, Recipient, Runnable {
+final class DeferredRequest implements RequestHandler.Completion, Recipient, MeasuredTask {
     private static final Logger LOG = LoggerFactory.getLogger(DeferredRequest.class);
     private static final int FIRST_BYTES = 1024;
     private static final byte[] NOTHING = {};
@@ -93,6 +95,11 @@ final class DeferredRequest implements RequestHandler.Completion, Recipient, Run
 
     DeferredRequest(LoopState loop) {
         this.loop = loop;
+    }
+
+    @Override
+    public boolean measuresAllocation() {
+        return request != null && ExecutionState.measuresAllocation(request);
     }
 
     /// Before each request: for whom it would be.

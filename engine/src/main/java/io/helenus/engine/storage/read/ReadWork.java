@@ -15,6 +15,11 @@ public final class ReadWork {
         return cursors;
     }
 
+    void add(ReadWork other) {
+        entries += other.entries;
+        cursors += other.cursors;
+    }
+
     public void addEntries(long count) {
         entries += count;
     }

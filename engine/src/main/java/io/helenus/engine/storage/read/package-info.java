@@ -15,6 +15,8 @@
 /// | `UndroppedCursor` | hides the cells of dropped columns from reads                     |
 /// | `DroppedContent`  | purges the cells of dropped columns from new SSTables             |
 /// | `ScanMemory`      | the memory budget of scans                                        |
+/// | `NodeReadWork`    | sums the `ReadWork` of all threads                                |
+/// | `WorkCounts`      | the work of one read, for `EXPLAIN ANALYZE`                       |
 @NullMarked
 package io.helenus.engine.storage.read;
 

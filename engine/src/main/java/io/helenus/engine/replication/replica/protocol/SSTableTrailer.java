@@ -1,34 +1,50 @@
 package io.helenus.engine.replication.replica.protocol;
 
+import io.helenus.engine.storage.read.WorkCounts;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
-/// Lists the SSTables that a replica read. It follows the last section of the response to a profiled [ReadRequest].
+/// Lists the SSTables that a replica read, and counts its work. It follows the last section of the response to a profiled
+/// [ReadRequest]. The work is present if the request has internode version 9 or later.
 ///
-/// | field       | type    | meaning         |
-/// |-------------|---------|-----------------|
-/// | generations | n × i64 | of the SSTables |
-/// | n           | u32     | their number    |
+/// | field       | type    | meaning                                                                |
+/// |-------------|---------|------------------------------------------------------------------------|
+/// | generations | n × i64 | of the SSTables                                                        |
+/// | work        | 3 × i64 | entries decoded, cursors opened and bytes allocated; -1 if unknown     |
+/// | n           | u32     | the number of SSTables; the top bit is set if the work is present      |
 ///
 /// @param responseBytes the length of the response without the trailer
-public record SSTableTrailer(int responseBytes, Set<Long> generations) {
+public record SSTableTrailer(int responseBytes, Set<Long> generations, WorkCounts work) {
+    private static final int HAS_WORK = Integer.MIN_VALUE;
+    private static final int WORK_BYTES = 3 * Long.BYTES;
+
     public SSTableTrailer {
         generations = Set.copyOf(generations);
     }
 
-    public static void append(Collection<Long> generations, ByteWriter response) {
+    /// @param work null for a coordinator that cannot read it
+    public static void append(
+            Collection<Long> generations, @Nullable WorkCounts work, ByteWriter response) {
         generations.forEach(response::writeLong);
-        response.writeInt(generations.size());
+        if (work != null) {
+            response.writeLong(work.entries())
+                    .writeLong(work.cursors())
+                    .writeLong(work.allocatedBytes());
+        }
+        response.writeInt(generations.size() | (work == null ? 0 : HAS_WORK));
     }
 
     /// @param length of the response with the trailer, which starts at index 0
     /// @throws ReplicaFormatException if the response does not end with a trailer
     public static SSTableTrailer read(byte[] response, int length) {
-        int end = length - Integer.BYTES;
-        int count = end < 0 ? -1 : ByteWriter.getInt(response, end);
-        if (count < 0 || count > end / Long.BYTES) {
+        int last = length < Integer.BYTES ? 0 : ByteWriter.getInt(response, length - Integer.BYTES);
+        boolean hasWork = (last & HAS_WORK) != 0;
+        int count = last & ~HAS_WORK;
+        int end = length - Integer.BYTES - (hasWork ? WORK_BYTES : 0);
+        if (end < 0 || count > end / Long.BYTES) {
             throw new ReplicaFormatException(
                     "Profiled read response of %s bytes lists %s SSTables"
                             .formatted(length, count));
@@ -38,6 +54,14 @@ public record SSTableTrailer(int responseBytes, Set<Long> generations) {
         for (int at = start; at < end; at += Long.BYTES) {
             generations.add(ByteWriter.getLong(response, at));
         }
-        return new SSTableTrailer(start, generations);
+        return new SSTableTrailer(
+                start, generations, hasWork ? readWork(response, end) : WorkCounts.UNREPORTED);
+    }
+
+    private static WorkCounts readWork(byte[] response, int at) {
+        return new WorkCounts(
+                ByteWriter.getLong(response, at),
+                ByteWriter.getLong(response, at + Long.BYTES),
+                ByteWriter.getLong(response, at + 2 * Long.BYTES));
     }
 }

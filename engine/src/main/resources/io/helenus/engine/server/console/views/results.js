@@ -17,6 +17,9 @@ const MEASUREMENTS = new Map([
   ['sstables', ['SSTables', count]],
   ['bytes', ['Size', bytes]],
   ['time_ms', ['Time', (millis) => latency(millis / 1000)]],
+  ['entries', ['Entries', count]],
+  ['cursors', ['Cursors', count]],
+  ['allocated', ['Allocated', bytes]],
 ]);
 
 /** @param {CqlResult} result */

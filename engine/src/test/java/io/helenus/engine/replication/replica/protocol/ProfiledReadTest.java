@@ -3,8 +3,10 @@ package io.helenus.engine.replication.replica.protocol;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.helenus.engine.storage.read.WorkCounts;
 import io.helenus.sstable.model.ByteWriter;
 import java.nio.ByteBuffer;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -30,10 +32,27 @@ class ProfiledReadTest {
     @Test
     void theTrailerIsSplitFromTheResponse() {
         ByteWriter response = new ByteWriter().writeInt(7);
-        SSTableTrailer.append(List.of(3L, 5L), response);
+        SSTableTrailer.append(List.of(3L, 5L), null, response);
+
+        assertThat(HexFormat.of().formatHex(response.toArray()))
+                .as("the format of version 8")
+                .isEqualTo("00000007" + "0000000000000003" + "0000000000000005" + "00000002");
 
         assertThat(SSTableTrailer.read(response.array(), response.length()))
-                .isEqualTo(new SSTableTrailer(Integer.BYTES, Set.of(3L, 5L)));
+                .isEqualTo(
+                        new SSTableTrailer(Integer.BYTES, Set.of(3L, 5L), WorkCounts.UNREPORTED));
+    }
+
+    @Test
+    void theTrailerMayCountTheWork() {
+        WorkCounts work = new WorkCounts(20, 2, WorkCounts.UNKNOWN);
+        ByteWriter response = new ByteWriter().writeInt(7);
+        SSTableTrailer.append(List.of(3L), work, response);
+
+        assertThat(SSTableTrailer.read(response.array(), response.length()))
+                .isEqualTo(new SSTableTrailer(Integer.BYTES, Set.of(3L), work));
+        assertThat(work.plus(new WorkCounts(1, 1, 1)))
+                .isEqualTo(new WorkCounts(21, 3, WorkCounts.UNKNOWN));
     }
 
     @Test
