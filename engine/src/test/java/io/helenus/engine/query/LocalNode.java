@@ -67,7 +67,7 @@ public final class LocalNode {
     }
 
     /// Sets `now_in_seconds` of the following requests.
-    void nowInSeconds(int seconds) {
+    public void nowInSeconds(int seconds) {
         nowSeconds = seconds;
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.helenus.engine.Helenus;
 import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.query.LocalNode;
+import io.helenus.engine.query.Request;
 import io.helenus.engine.query.cluster.EmbeddedCluster;
 import io.helenus.engine.query.cluster.Layout;
 import io.helenus.engine.storage.SSTable;
@@ -70,7 +71,11 @@ final class EquivalenceRun {
         createSchema();
         load();
         for (int step = 0; step < STEPS; step++) {
-            compareHead(table.oneIn(2));
+            boolean reversed = table.oneIn(2);
+            if (subject.nodes().size() == 1 && table.oneIn(4)) {
+                compareInFuture(reads.head(reversed));
+            }
+            compareHead(reversed);
             for (int i = 0; i < 3; i++) {
                 queries.add(reads.next());
                 compare(queries.getLast());
@@ -261,6 +266,15 @@ final class EquivalenceRun {
                         "after read repair, on node " + node);
             }
         }
+    }
+
+    /// Rows that a request with a later `now_in_seconds` finds expired are still live for other requests.
+    private void compareInFuture(Template query) {
+        int future = Math.toIntExact(subject.seconds() + table.any(10, 1_000));
+        List<LocalNode> clients = List.of(subjectClient, referenceClient);
+        clients.forEach(client -> client.nowInSeconds(future));
+        compare(query);
+        clients.forEach(client -> client.nowInSeconds(Request.NO_NOW));
     }
 
     private LocalNode client(int node, ConsistencyLevel level) {

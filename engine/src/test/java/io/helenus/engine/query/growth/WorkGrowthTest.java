@@ -1,0 +1,166 @@
+package io.helenus.engine.query.growth;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.helenus.engine.coordinator.ConsistencyLevel;
+import io.helenus.engine.query.LocalNode;
+import io.helenus.engine.query.cluster.EmbeddedCluster;
+import io.helenus.engine.query.cluster.Layout;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// With ten times as much data around the same result, a request's [Work] at most doubles, unless
+/// `known-growth.txt` lists the pair. `-Dhelenus.growth.only=REGEX` selects surroundings, and prints all their counts.
+@Tag("ci")
+final class WorkGrowthTest {
+    private static final int SCALE = 10;
+    private static final double GROWTH_MAX = 2;
+
+    /// A listed pair must grow more. The gap to the limit absorbs the variation of allocated bytes.
+    private static final double LISTED_GROWTH_MIN = 1.3;
+
+    /// They fill the caches, and let the shortcuts learn.
+    private static final int WARMUPS = 2;
+
+    private static final int SAMPLES = 5;
+    private static final @Nullable String ONLY = System.getProperty("helenus.growth.only");
+
+    private record Pair(Surroundings surroundings, RequestKind request) {}
+
+    private final Set<Pair> listed = new HashSet<>();
+    private final List<String> failures = new ArrayList<>();
+
+    @Test
+    void local(@TempDir Path directory) throws IOException {
+        try (EmbeddedCluster node = EmbeddedCluster.single(directory)) {
+            check("local", node, Layout.SINGLE_NODE, EnumSet.allOf(RequestKind.class));
+        }
+    }
+
+    /// Writes wait for all replicas, so that none works during the next sample. View updates cannot be waited for.
+    @Test
+    void quorum(@TempDir Path directory) throws IOException {
+        Layout layout =
+                new Layout(
+                        "rf3",
+                        Layout.named("rf3").replication(),
+                        0,
+                        ConsistencyLevel.QUORUM,
+                        ConsistencyLevel.ALL);
+        try (EmbeddedCluster cluster = EmbeddedCluster.start(directory)) {
+            check(
+                    "quorum",
+                    cluster,
+                    layout,
+                    EnumSet.complementOf(EnumSet.of(RequestKind.VIEW_UPDATE)));
+        }
+    }
+
+    private void check(
+            String mode, EmbeddedCluster cluster, Layout layout, Set<RequestKind> requests)
+            throws IOException {
+        readList(mode);
+        LocalNode client = new LocalNode(cluster, layout);
+        client.run(
+                "CREATE KEYSPACE %s WITH replication = %s"
+                        .formatted(GrowthTable.KEYSPACE, layout.replication()),
+                "USE " + GrowthTable.KEYSPACE);
+        for (boolean collections : new boolean[] {false, true}) {
+            GrowthTable small =
+                    new GrowthTable(cluster, client, "small_" + collections, collections);
+            GrowthTable large =
+                    new GrowthTable(cluster, client, "large_" + collections, collections);
+            for (Surroundings around : Surroundings.values()) {
+                if (around.hasCollections() == collections
+                        && (ONLY == null || around.name().matches(ONLY))) {
+                    around.fill(small, 1);
+                    around.fill(large, SCALE);
+                    requests.stream()
+                            .filter(request -> collections || !request.needsCollections())
+                            .forEach(request ->
+                                    compare(mode, new Pair(around, request), small, large));
+                    small.clear();
+                    large.clear();
+                }
+            }
+        }
+        if (ONLY == null) {
+            listed.forEach(pair -> failures.add(pair + " is listed, but is not measured"));
+        }
+        assertThat(failures)
+                .withFailMessage("Entries/cursors/bytes:%n%s", String.join("\n", failures))
+                .isEmpty();
+    }
+
+    /// The tables take turns, so that the JIT compiler's progress affects both alike.
+    private void compare(String mode, Pair pair, GrowthTable small, GrowthTable large) {
+        if (pair.request() == RequestKind.VIEW_UPDATE) {
+            small.createView();
+            large.createView();
+        }
+        List<Work> ofSmall = new ArrayList<>();
+        List<Work> ofLarge = new ArrayList<>();
+        for (int i = 0; i < WARMUPS + SAMPLES; i++) {
+            ofSmall.add(small.measure(pair.request()));
+            ofLarge.add(large.measure(pair.request()));
+        }
+        Work before = Work.typical(ofSmall.subList(WARMUPS, ofSmall.size()));
+        Work after = Work.typical(ofLarge.subList(WARMUPS, ofLarge.size()));
+        double growth = after.growthFrom(before);
+        String line =
+                String.format(
+                        Locale.ROOT,
+                        "%s %s %s: %.1f times, %s to %s",
+                        mode,
+                        pair.surroundings(),
+                        pair.request(),
+                        growth,
+                        before,
+                        after);
+        if (ONLY != null) {
+            System.out.println(line);
+        }
+        if (!listed.remove(pair)) {
+            if (growth > GROWTH_MAX) {
+                failures.add("grows: " + line);
+            }
+        } else if (growth < LISTED_GROWTH_MIN) {
+            failures.add("is listed, but no longer grows: " + line);
+        }
+    }
+
+    private void readList(String mode) throws IOException {
+        String text;
+        try (InputStream in =
+                Objects.requireNonNull(getClass().getResourceAsStream("known-growth.txt"))) {
+            text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        }
+        for (String paragraph : text.split("\\R\\R", -1)) {
+            assertThat(paragraph).as("a paragraph begins with its reason").startsWith("# ");
+            for (String line : paragraph.lines().filter(each -> !each.startsWith("#")).toList()) {
+                List<String> words = List.of(line.split(":? +"));
+                assertThat(words.getFirst()).isIn("local", "quorum", "both");
+                if (List.of(mode, "both").contains(words.getFirst())) {
+                    Surroundings around = Surroundings.valueOf(words.get(1));
+                    words.stream()
+                            .skip(2)
+                            .forEach(request ->
+                                    listed.add(new Pair(around, RequestKind.valueOf(request))));
+                }
+            }
+        }
+    }
+}
