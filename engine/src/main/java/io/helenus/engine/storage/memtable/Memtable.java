@@ -136,7 +136,7 @@ public final class Memtable {
         if (stripe == null) {
             out.clear();
         } else {
-            stripe.readRow(key, offset, length, out, pinned.pin());
+            out.read(stripe, key, offset, length, pinned.pin());
         }
     }
 

@@ -2,15 +2,16 @@ package io.helenus.engine.storage.memtable;
 
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowCursor;
+import io.helenus.sstable.model.RowKeys;
 import org.jspecify.annotations.Nullable;
 
-/// The result of looking up one entry in a memtable. Reusable; not thread-safe.
+/// Looks up one entry in a memtable, and holds the result. Reusable; not thread-safe.
 public final class MemtableRow {
-    final RangeDeletions.Walk walk = new RangeDeletions.Walk();
+    private final RangeDeletions.Walk walk = new RangeDeletions.Walk();
     private final ByteWriter value = new ByteWriter(0);
     private int @Nullable [] wanted;
-    long deletionTimestamp;
-    int deletionTime;
+    private long deletionTimestamp;
+    private int deletionTime;
 
     /// Lets the next lookups replace the large values of other columns by empty ones.
     ///
@@ -51,7 +52,52 @@ public final class MemtableRow {
         deletionTime = 0;
     }
 
-    void setValue(StripeMemory memory, int version) {
+    /// Copies the entry, because a version's memory is reused once no reader pins it.
+    void read(Stripe stripe, byte[] key, int offset, int length, StripePin pin) {
+        clear();
+        int prefix = RowKeys.partitionLength(key, offset);
+        // Needs no pin: partitions are never removed.
+        int partition = stripe.partitions().find(key, offset, prefix);
+        if (partition == 0) {
+            return;
+        }
+        long sequence = pin.pin(stripe);
+        try {
+            setDeletion(
+                    stripe.deletionsAt(partition, sequence), key, offset + prefix, length - prefix);
+            int entry = findEntry(stripe, partition, key, offset + prefix, length - prefix);
+            int version = entry == 0 ? 0 : stripe.memory().versionAt(entry, sequence);
+            if (version != 0) {
+                setValue(stripe.memory(), version);
+            }
+        } finally {
+            pin.unpin();
+        }
+    }
+
+    private void setDeletion(RangeDeletions deletions, byte[] position, int offset, int length) {
+        if (deletions != RangeDeletions.NONE) {
+            walk.seek(deletions, position, offset, length);
+            if (walk.back()) {
+                deletionTimestamp = walk.timestamp();
+                deletionTime = walk.deletionTime();
+            }
+            walk.clear();
+        }
+    }
+
+    private static int findEntry(
+            Stripe stripe, int partition, byte[] position, int offset, int length) {
+        StripeMemory memory = stripe.memory();
+        int rows = memory.rows(partition);
+        if (rows == StripeMemory.ROWS_ONE) {
+            int only = StripeMemory.onlyEntry(partition);
+            return memory.comparePosition(only, position, offset, length) == 0 ? only : 0;
+        }
+        return rows == 0 ? 0 : stripe.lists().find(rows, position, offset, length);
+    }
+
+    private void setValue(StripeMemory memory, int version) {
         byte[] array = memory.chunk(version);
         int offset = memory.valueOffset(version);
         int length = memory.valueLength(version);

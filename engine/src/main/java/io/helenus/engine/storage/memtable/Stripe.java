@@ -540,57 +540,6 @@ final class Stripe {
         version.older = null;
     }
 
-    // ---- Reading one row
-
-    /// Copies what there is: versions are given back and used again once nobody has a pin for them.
-    void readRow(byte[] key, int offset, int length, MemtableRow out, StripePin pin) {
-        out.clear();
-        int prefixLength = RowKeys.partitionLength(key, offset);
-        int partition =
-                partitions.find(
-                        key, offset, prefixLength); // needs no pin: partitions are never removed
-        if (partition == 0) {
-            return;
-        }
-        long sequence = pin.pin(this);
-        try {
-            readRow(partition, key, offset + prefixLength, length - prefixLength, sequence, out);
-        } finally {
-            pin.unpin();
-        }
-    }
-
-    private void readRow(
-            int partition, byte[] key, int offset, int length, long sequence, MemtableRow out) {
-        RangeDeletions seen = deletionsAt(partition, sequence);
-        if (seen != RangeDeletions.NONE) {
-            RangeDeletions.Walk walk = out.walk;
-            walk.seek(seen, key, offset, length);
-            if (walk.back()) {
-                out.deletionTimestamp = walk.timestamp();
-                out.deletionTime = walk.deletionTime();
-            }
-            walk.clear();
-        }
-        int entry = findEntry(partition, key, offset, length);
-        int version = entry == 0 ? 0 : memory.versionAt(entry, sequence);
-        if (version != 0) {
-            out.setValue(memory, version);
-        }
-    }
-
-    private int findEntry(int partition, byte[] position, int offset, int length) {
-        int rows = memory.rows(partition);
-        if (rows > StripeMemory.ROWS_ONE || rows < 0) {
-            return lists.find(rows, position, offset, length);
-        }
-        int only = StripeMemory.onlyEntry(partition);
-        boolean isIt =
-                rows == StripeMemory.ROWS_ONE
-                        && memory.comparePosition(only, position, offset, length) == 0;
-        return isIt ? only : 0;
-    }
-
     // ---- Memory
 
     long bytes() {
