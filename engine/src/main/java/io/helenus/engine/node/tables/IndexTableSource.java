@@ -13,6 +13,7 @@ import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.index.TableIndexes;
+import io.helenus.engine.storage.index.cache.LoadedVectors;
 import io.helenus.engine.storage.index.format.ColumnIndex;
 import io.helenus.engine.types.value.TimeUuid;
 import io.helenus.sstable.file.SSTableMetadata;
@@ -103,7 +104,7 @@ public final class IndexTableSource {
                                 table.name(),
                                 index.column().name(),
                                 sstable.path().toString(),
-                                Math.max(0, part.metadata().rows() - 1), // but for the first row
+                                Math.max(0, LoadedVectors.count(part)),
                                 its.rows(),
                                 part.fileBytes(),
                                 RowKeys.token(its.firstKey(), 0),

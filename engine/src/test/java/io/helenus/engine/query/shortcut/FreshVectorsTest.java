@@ -10,6 +10,7 @@ import io.helenus.engine.storage.ReadContext;
 import io.helenus.engine.storage.ReadView;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.index.VectorGraphs;
+import io.helenus.engine.storage.index.cache.LoadedVectors;
 import io.helenus.engine.storage.index.format.IndexSearch;
 import io.helenus.engine.storage.search.IndexReads;
 import io.helenus.engine.storage.search.SearchScope;
@@ -18,6 +19,7 @@ import io.helenus.sstable.model.ByteWriter;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -91,6 +93,16 @@ final class FreshVectorsTest {
                 }
             }
             assertThat(store.sstables()).isEmpty();
+
+            store.flush().join();
+            int id = store.settings().indexes().getFirst().id();
+            assertThat(
+                            store.sstables().stream()
+                                    .mapToLong(file ->
+                                            LoadedVectors.count(
+                                                    Objects.requireNonNull(file.index(id))))
+                                    .sum())
+                    .isEqualTo(4_000);
         }
     }
 

@@ -71,9 +71,11 @@ public final class LoadedVectors {
         return part;
     }
 
-    /// How many vectors a part has.
+    /// How many postings, and so vectors, a part has.
     public static long count(SSTableReader part) {
-        return part.metadata().rows() - 1; // every file has one that says nothing
+        // One row is no posting, and those whose token begins like a static position count as
+        // static.
+        return part.metadata().rows() + part.metadata().staticRows() - 1;
     }
 
     /// Memory that a vector with a typical row key takes without its links.

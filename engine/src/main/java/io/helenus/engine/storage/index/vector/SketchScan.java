@@ -1,6 +1,7 @@
 package io.helenus.engine.storage.index.vector;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /// Scans lists of vectors that share a [SketchBasis], and compares only the codes of those whose sketches allow them to be
@@ -15,6 +16,9 @@ public final class SketchScan {
     /// The best vector of each group is compared first, which raises the threshold for all others.
     private static final int GROUP = 32;
 
+    /// Bits are counted for so many vectors at a time.
+    private static final int BLOCK = 32 * GROUP;
+
     /// A rotated query has three bits per dimension.
     private static final int PLANES = 3;
 
@@ -28,6 +32,7 @@ public final class SketchScan {
     private final Candidates out;
     private final List<Runnable> secondPasses = new ArrayList<>();
     private final long[] planes;
+    private final int[] differences = new int[BLOCK];
     private final float step;
     private final float offset;
     private final float margin;
@@ -79,7 +84,7 @@ public final class SketchScan {
         near -= ROUNDING * Math.abs(near);
         double score =
                 isDistance() ? (constant + 1 - 1 / Math.max(0, near)) / 2 : 2 * near - 1 - constant;
-        threshold = (float) score;
+        threshold = Float.isFinite((float) score) ? (float) score : Float.NEGATIVE_INFINITY;
     }
 
     /// Adds the vectors `[from, to)` of a list, and sketches some of those that have no sketch yet.
@@ -92,6 +97,10 @@ public final class SketchScan {
         int sketched = Math.clamp(snapshot.count, from, to);
         float[] bounds = new float[sketched - from];
         for (int first = 0; first < bounds.length; first += GROUP) {
+            if (first % BLOCK == 0) {
+                countDifferences(
+                        snapshot.bits, from + first, Math.min(BLOCK, bounds.length - first));
+            }
             int best =
                     estimate(snapshot, from, bounds, first, Math.min(first + GROUP, bounds.length));
             cost += 2;
@@ -103,42 +112,53 @@ public final class SketchScan {
         }
         secondPasses.add(() -> {
             for (int i = 0; i < bounds.length; i++) {
-                if (bounds[i] != COMPARED) {
+                if (bounds[i] >= threshold && bounds[i] != COMPARED) {
                     compareIfPossible(codes, from + i, bounds[i]);
                 }
             }
         });
     }
 
+    private void countDifferences(long[][] words, int first, int count) {
+        int[] sums = differences;
+        Arrays.fill(sums, 0, count, 0);
+        for (int word = 0; word < words.length; word++) {
+            long[] bits = words[word];
+            long ones = planes[PLANES * word];
+            long twos = planes[PLANES * word + 1];
+            long fours = planes[PLANES * word + 2];
+            for (int i = 0; i < count; i++) {
+                long signs = bits[first + i];
+                sums[i] +=
+                        Long.bitCount(signs ^ ones)
+                                + 2 * Long.bitCount(signs ^ twos)
+                                + 4 * Long.bitCount(signs ^ fours);
+            }
+        }
+    }
+
     /// @return the index of the highest bound
     private int estimate(Sketches.Snapshot of, int base, float[] bounds, int from, int to) {
-        int words = basis.words;
         int best = from;
+        float highest = Float.NEGATIVE_INFINITY;
         for (int i = from; i < to; i++) {
-            int vector = base + i;
-            int different = 0;
-            for (int word = 0; word < words; word++) {
-                long bits = of.bits[vector * words + word];
-                different +=
-                        Long.bitCount(bits ^ planes[PLANES * word])
-                                + 2 * Long.bitCount(bits ^ planes[PLANES * word + 1])
-                                + 4 * Long.bitCount(bits ^ planes[PLANES * word + 2]);
-            }
-            int at = vector * Sketches.FACTORS;
+            int at = (base + i) * Sketches.FACTORS;
             float bound =
                     of.factors[at + Sketches.BIAS]
-                            + of.factors[at + Sketches.SCALE] * (offset - step * different)
+                            + of.factors[at + Sketches.SCALE]
+                                    * (offset - step * differences[i & BLOCK - 1])
                             + of.factors[at + Sketches.DEVIATION] * margin;
             bounds[i] = Float.isFinite(bound) ? bound : Float.POSITIVE_INFINITY;
-            best = bounds[i] > bounds[best] ? i : best;
+            if (bound > highest) {
+                highest = bound;
+                best = i;
+            }
         }
         return best;
     }
 
     private void compareIfPossible(CodeList codes, int vector, float bound) {
-        if (bound < threshold) {
-            out.notePruned();
-        } else if (codes.isSearched(vector)) {
+        if (bound >= threshold && codes.isSearched(vector)) {
             cost++;
             compare(codes, vector);
         }
@@ -155,6 +175,7 @@ public final class SketchScan {
     /// @return what the vectors with sketches have cost, in comparisons of codes
     public long finish() {
         secondPasses.forEach(Runnable::run);
+        out.notePruned();
         return cost;
     }
 }

@@ -16,11 +16,11 @@ public final class Sketches {
 
     /// Its arrays are immutable up to the count.
     static final class Snapshot {
-        final long[] bits;
+        final long[][] bits; // by word, then by vector, so that the loops of a scan are long
         final float[] factors;
         final int count;
 
-        Snapshot(long[] bits, float[] factors, int count) {
+        Snapshot(long[][] bits, float[] factors, int count) {
             this.bits = bits;
             this.factors = factors;
             this.count = count;
@@ -28,7 +28,7 @@ public final class Sketches {
     }
 
     private final ReentrantLock extending = new ReentrantLock();
-    private volatile Snapshot snapshot = new Snapshot(new long[0], new float[0], 0);
+    private volatile Snapshot snapshot = new Snapshot(new long[0][], new float[0], 0);
 
     /// The most memory for one vector, including spare capacity; 0 if such vectors get no sketches.
     public static int bytesPerVector(VectorCode kind) {
@@ -55,7 +55,7 @@ public final class Sketches {
                     old.factors.length >= count * FACTORS
                             ? new Snapshot(old.bits, old.factors, count)
                             : new Snapshot(
-                                    Arrays.copyOf(old.bits, capacity * basis.words),
+                                    grown(old.bits, basis.words, capacity),
                                     Arrays.copyOf(old.factors, capacity * FACTORS),
                                     count);
             float[] residual = new float[basis.words * Long.SIZE];
@@ -69,6 +69,14 @@ public final class Sketches {
         }
     }
 
+    private static long[][] grown(long[][] bits, int words, int capacity) {
+        long[][] copy = new long[words][];
+        Arrays.setAll(
+                copy,
+                i -> bits.length == 0 ? new long[capacity] : Arrays.copyOf(bits[i], capacity));
+        return copy;
+    }
+
     private static void write(
             SketchBasis basis, float[] residual, double withCentre, Snapshot to, int vector) {
         double square = 0;
@@ -77,7 +85,7 @@ public final class Sketches {
             square += (double) residual[i] * residual[i];
             absolute += Math.abs(residual[i]);
             long isPositive = ~(long) Float.floatToRawIntBits(residual[i]) >>> 63;
-            to.bits[vector * basis.words + i / Long.SIZE] |= isPositive << i;
+            to.bits[i / Long.SIZE][vector] |= isPositive << i;
         }
         double scale = absolute == 0 ? 0 : square / absolute;
         boolean isDistance = basis.kind.similarity() == Similarity.EUCLIDEAN;
