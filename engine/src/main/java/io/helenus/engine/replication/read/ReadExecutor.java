@@ -308,7 +308,8 @@ public final class ReadExecutor implements AutoCloseable {
                 end.clear().writeBytes(prefix.array(), 0, prefix.length());
                 start.writeBytes(positions.start());
                 end.writeBytes(positions.end());
-                return narrowed(start.toArray(), end.toArray(), false);
+                return narrowed(start.toArray(), end.toArray(), false)
+                        .skippingTombstones(this::skipTombstones);
             }
             RowCursor all =
                     cursor(
@@ -317,6 +318,11 @@ public final class ReadExecutor implements AutoCloseable {
                             positions.start(),
                             positions.end(),
                             wanted.reversed());
+            return skipTombstones(all);
+        }
+
+        private RowCursor skipTombstones(RowCursor all) {
+            ReadCommand wanted = command();
             TombstoneRules rules = wanted.tombstones();
             return rules == null ? all : view().skipTombstones(all, rules, null, wanted.pause());
         }
@@ -340,7 +346,7 @@ public final class ReadExecutor implements AutoCloseable {
             return view().cursor(from.array(), 0, from.length(), to, 0, to.length, false, mode);
         }
 
-        private RowCursor narrowed(byte[] from, byte[] to, boolean withStatics) {
+        private NarrowedCursor narrowed(byte[] from, byte[] to, boolean withStatics) {
             SearchScope searches = scope();
             IndexSearch nearest = command().nearest();
             if (nearest == null || hasFewCandidates(from, to, nearest.count())) {

@@ -24,6 +24,7 @@ final class Condition implements AutoCloseable {
 
     private static final int RANGE_BYTES_MIN = 16 << 10;
     private static final int POSTINGS_PER_STEP_MIN = 32;
+    private static final int POSTINGS_BEFORE_ESTIMATE = 12;
     private static final Postings[] NO_PARTS = {};
 
     private final SearchScope scope;
@@ -111,7 +112,7 @@ final class Condition implements AutoCloseable {
             part = 0;
             postingsRead = 0;
             collected = new RangePositions(bytesMax);
-            count = POSTINGS_PER_STEP_MIN;
+            count = POSTINGS_BEFORE_ESTIMATE;
         }
         if (collect(collected, key, count)) {
             positions = collected;

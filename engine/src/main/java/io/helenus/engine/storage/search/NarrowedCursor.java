@@ -6,6 +6,9 @@ import io.helenus.sstable.model.ElementView;
 import io.helenus.sstable.model.ForwardingCursor;
 import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowKeys;
+import io.helenus.sstable.model.RowView;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /// A forward cursor over the rows that may meet a [SearchPlan], optionally with their partitions' static rows. It looks up
 /// sparse candidates by key, and scans where they are dense or no index is active. A scan omits the rows that it can
@@ -21,6 +24,9 @@ public final class NarrowedCursor extends ForwardingCursor {
     private static final int GOOD_SCAN_CANDIDATES = 8;
 
     private static final int BACKOFF_MAX = 64;
+
+    /// After so many deleted candidates, the index is unlikely to lead past the tombstones.
+    private static final int DELETED_CANDIDATES_MAX = 64;
 
     private final SearchPlan plan;
     private final SearchScope scope;
@@ -51,8 +57,12 @@ public final class NarrowedCursor extends ForwardingCursor {
     // The last row that was examined.
     private final ByteWriter row = new ByteWriter();
     private final ElementView element = new ElementView();
+    private final RowView cells = new RowView();
     private boolean isRowEmitted;
     private int omittedElements;
+
+    private @Nullable UnaryOperator<RowCursor> tombstoneSkipping;
+    private int deletedCandidates;
 
     private int lookupsBeforeScan;
     private int backoff = 1;
@@ -65,6 +75,14 @@ public final class NarrowedCursor extends ForwardingCursor {
         lookupCost = scope.lookupCost();
         lookupsBeforeScan = scope.view.view().runs.count() / 2;
         unread.writeBytes(plan.start);
+    }
+
+    /// Lets a read within one partition pass over runs of deleted rows as filtering does. Their postings remain until compaction.
+    ///
+    /// @param wrapper applied to the view's last cursor
+    public NarrowedCursor skippingTombstones(UnaryOperator<RowCursor> wrapper) {
+        tombstoneSkipping = scope.usesCosts ? wrapper : null;
+        return this;
     }
 
     @Override
@@ -134,6 +152,9 @@ public final class NarrowedCursor extends ForwardingCursor {
                         to.length(),
                         false,
                         scope.mode);
+        if (tombstoneSkipping != null && deletedCandidates >= DELETED_CANDIDATES_MAX) {
+            delegate = tombstoneSkipping.apply(delegate);
+        }
         return true;
     }
 
@@ -227,6 +248,15 @@ public final class NarrowedCursor extends ForwardingCursor {
         }
         countCandidate(); // the active indexes would have led to this row too
         addWaste(rows);
+        if (tombstoneSkipping != null
+                && deletedCandidates < DELETED_CANDIDATES_MAX
+                && kind == Kind.ROW
+                && cells.wrap(rows.valueArray(), rows.valueOffset(), rows.valueLength())
+                        .hasDeletion()
+                && ++deletedCandidates == DELETED_CANDIDATES_MAX) {
+            abandon(rows, rows.keyLength()); // the next cursor begins with this row
+            return false;
+        }
         return verdict == SearchPlan.Verdict.UNKNOWN;
     }
 

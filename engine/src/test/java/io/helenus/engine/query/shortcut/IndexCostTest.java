@@ -18,9 +18,11 @@ import io.helenus.engine.storage.search.MatchingPositions;
 import io.helenus.engine.storage.search.NarrowedCursor;
 import io.helenus.engine.storage.search.SearchPlan;
 import io.helenus.engine.storage.search.SearchScope;
+import io.helenus.engine.storage.tombstone.TombstoneRules;
 import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.model.BlockNotCachedException;
 import io.helenus.sstable.model.RowCursor;
+import io.helenus.sstable.model.RowReader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -89,7 +91,8 @@ final class IndexCostTest {
                 : index.searchRange(first, SkewedTable.bytes(Integer.parseInt(words[2])));
     }
 
-    private static RowCursor narrowed(ReadView view, String where, byte[] start, boolean mayWait) {
+    private static NarrowedCursor narrowed(
+            ReadView view, String where, byte[] start, boolean mayWait) {
         List<List<IndexSearch>> branches =
                 Arrays.stream(where.split(" or "))
                         .map(branch ->
@@ -246,6 +249,35 @@ final class IndexCostTest {
                             });
             assertThat(positions.keys()).isEqualTo(expected);
         }
+    }
+
+    @Test
+    void deletedCandidatesArePassedOver() {
+        LocalNode client = new LocalNode(cluster, Layout.SINGLE_NODE);
+        client.run("USE ks");
+        SkewedTable table = new SkewedTable(client, SkewedTable.ROWS, false);
+        for (int c = 0; c < 4_000; c++) {
+            client.run("DELETE FROM %s WHERE k = 0 AND c = %d".formatted(table.name, c));
+        }
+        assertThat(
+                        client.query(
+                                        "SELECT c FROM %s WHERE k = 0 AND stale = 1 LIMIT 1"
+                                                .formatted(table.name))
+                                .lines())
+                .endsWith(": 4000");
+
+        // That query has recorded the run of tombstones.
+        TombstoneRules rules = TombstoneRules.ofOneReplica(cluster.seconds(), RowReader.ALL);
+        Read head =
+                read(
+                        table.store(cluster.nodes().getFirst()),
+                        1,
+                        view ->
+                                narrowed(view, "stale 1", START, true)
+                                        .skippingTombstones(rows ->
+                                                view.skipTombstones(rows, rules, null, () -> {})));
+        assertThat(head.keys()).hasSize(1);
+        assertThat(head.work()).isLessThan(1_000);
     }
 
     @Test
