@@ -6,7 +6,6 @@ import io.helenus.engine.cluster.messaging.MessagingVersion;
 import io.helenus.engine.cluster.messaging.Route;
 import io.helenus.engine.cluster.messaging.Verb;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
 import java.nio.ByteBuffer;
 import java.util.concurrent.TimeUnit;
 import java.util.zip.CRC32C;
@@ -70,13 +69,18 @@ final class Frame {
     static void encode(ByteBuf out, Message message, boolean compressible, long nowNanos) {
         int plainLength = message.bodyBytes();
         Route route = message.route();
-        ByteBuffer compressed = compressible ? compress(message, plainLength) : null;
-        int length = compressed == null ? plainLength : compressed.remaining();
-        int flags = (compressed == null ? 0 : FLAG_LZ4) | (route == null ? 0 : FLAG_ROUTE);
+        int start = out.writerIndex();
+        out.ensureWritable(BYTES + plainLength).writerIndex(start + HEADER_BYTES);
+        writeBody(out, message);
+        if (compressible) {
+            PayloadCompression.compress(out, start + HEADER_BYTES);
+        }
+        int end = out.writerIndex();
+        int length = end - start - HEADER_BYTES;
+        int flags = (length < plainLength ? FLAG_LZ4 : 0) | (route == null ? 0 : FLAG_ROUTE);
         long lifeMillis =
                 TimeUnit.NANOSECONDS.toMillis(message.deadlineNanos() - nowNanos + 999_999);
-        int start = out.writerIndex();
-        out.ensureWritable(BYTES + length);
+        out.writerIndex(start);
         out.writeInt(length);
         out.writeInt(plainLength);
         out.writeShort(message.verb().number());
@@ -87,24 +91,8 @@ final class Frame {
         out.writeLong(nowNanos);
         out.writeInt(Math.clamp(lifeMillis, 0, Integer.MAX_VALUE));
         out.writeInt(crc(out, start, HEADER_CRC_AT));
-        if (compressed != null) {
-            out.writeBytes(compressed);
-        } else {
-            writeBody(out, message);
-        }
+        out.writerIndex(end);
         out.writeInt(crc(out, start + HEADER_BYTES, length));
-    }
-
-    /// Null if it gains nothing.
-    private static @Nullable ByteBuffer compress(Message message, int plainLength) {
-        ByteBuffer plain = message.payload();
-        if (message.route() != null) {
-            byte[] body = new byte[plainLength];
-            writeBody(Unpooled.wrappedBuffer(body).clear(), message);
-            plain = ByteBuffer.wrap(body);
-        }
-        ByteBuffer compressed = PayloadCompression.compress(plain);
-        return compressed.remaining() < plainLength ? compressed : null;
     }
 
     private static void writeBody(ByteBuf out, Message message) {
@@ -215,7 +203,11 @@ final class Frame {
         in.skipBytes(HEADER_BYTES);
         byte[] bytes = new byte[header.length()];
         in.readBytes(bytes);
-        int expected = in.readInt();
+        return verified(header, bytes, in.readInt());
+    }
+
+    /// Checks a body against the checksum that followed it, and decompresses it.
+    static ByteBuffer verified(Header header, byte[] bytes, int expected) {
         int found = crc(ByteBuffer.wrap(bytes));
         if (found != expected) {
             throw new MessagingFormatException(

@@ -42,7 +42,7 @@ final class InboundConnection extends ByteToMessageDecoder implements ResponsePa
     private final boolean answersRequests;
     private final OutboundQueue answers;
     private final TransitClock transit = new TransitClock();
-    private Frame.@Nullable Header header; // of a frame that has not come as a whole
+    private @Nullable PartialFrame partial;
     private @Nullable Receiver receiver;
     private boolean broken;
     private boolean paused; // as too much waits here, or there
@@ -185,25 +185,30 @@ final class InboundConnection extends ByteToMessageDecoder implements ResponsePa
     }
 
     private void decodeFrame(Receiver to, ByteBuf in) {
-        Frame.Header current = header;
-        if (current == null) {
-            if (in.readableBytes() < Frame.HEADER_BYTES) {
-                return;
+        PartialFrame begun = partial;
+        if (begun != null) {
+            ByteBuffer body = begun.read(in);
+            if (body != null) {
+                partial = null;
+                deliver(to, begun.header, body);
             }
-            current = Frame.header(in, shared.options().messageBytesMax());
-            if (current.version() > version) {
-                throw new MessagingFormatException(
-                        "a payload of version %s on a connection of version %s"
-                                .formatted(current.version(), version));
-            }
-            header = current;
-        }
-        int length = Frame.BYTES + current.length();
-        if (in.readableBytes() < length) {
             return;
         }
-        header = null;
-        deliver(to, current, Frame.body(in, current), length);
+        if (in.readableBytes() < Frame.HEADER_BYTES) {
+            return;
+        }
+        Frame.Header header = Frame.header(in, shared.options().messageBytesMax());
+        if (header.version() > version) {
+            throw new MessagingFormatException(
+                    "a payload of version %s on a connection of version %s"
+                            .formatted(header.version(), version));
+        }
+        if (in.readableBytes() >= Frame.BYTES + header.length()) {
+            deliver(to, header, Frame.body(in, header));
+        } else {
+            in.skipBytes(Frame.HEADER_BYTES);
+            partial = new PartialFrame(header);
+        }
     }
 
     /// Does not read on when reading has been stopped, as the superclass would.
@@ -213,7 +218,8 @@ final class InboundConnection extends ByteToMessageDecoder implements ResponsePa
         var _ = context.fireChannelReadComplete();
     }
 
-    private void deliver(Receiver to, Frame.Header head, ByteBuffer body, int frameBytes) {
+    private void deliver(Receiver to, Frame.Header head, ByteBuffer body) {
+        int frameBytes = Frame.BYTES + head.length();
         counters.received.increment();
         counters.receivedBytes.add(frameBytes);
         long now = shared.nanoTime().getAsLong();

@@ -1,6 +1,7 @@
 package io.helenus.engine.cluster.messaging.connection;
 
 import io.helenus.engine.cluster.messaging.MessagingFormatException;
+import io.netty.buffer.ByteBuf;
 import java.nio.ByteBuffer;
 import net.jpountz.lz4.LZ4Compressor;
 import net.jpountz.lz4.LZ4Exception;
@@ -18,12 +19,28 @@ final class PayloadCompression {
 
     private PayloadCompression() {}
 
-    static ByteBuffer compress(ByteBuffer plain) {
-        byte[] bytes = new byte[plain.remaining()];
-        plain.get(bytes);
-        byte[] compressed = new byte[COMPRESSOR.maxCompressedLength(bytes.length)];
-        int length = COMPRESSOR.compress(bytes, 0, bytes.length, compressed, 0, compressed.length);
-        return ByteBuffer.wrap(compressed, 0, length);
+    /// Replaces the bytes from an index to the writer index with their LZ4 block, if that is shorter.
+    static void compress(ByteBuf bytes, int from) {
+        int plainLength = bytes.writerIndex() - from;
+        int lengthMax = COMPRESSOR.maxCompressedLength(plainLength);
+        ByteBuf scratch = bytes.alloc().heapBuffer(lengthMax);
+        try {
+            ByteBuffer plain = bytes.nioBuffer(from, plainLength);
+            ByteBuffer block = scratch.nioBuffer(0, lengthMax);
+            int length =
+                    COMPRESSOR.compress(
+                            plain,
+                            plain.position(),
+                            plainLength,
+                            block,
+                            block.position(),
+                            lengthMax);
+            if (length < plainLength) {
+                bytes.writerIndex(from).writeBytes(scratch, 0, length);
+            }
+        } finally {
+            scratch.release();
+        }
     }
 
     /// @throws MessagingFormatException if it is damaged or has another length

@@ -94,6 +94,22 @@ final class FrameTest {
         assertThat(header.serviceLevel()).isEqualTo(31);
     }
 
+    @ParameterizedTest
+    @CsvSource({"0, 1", "300, 1", "100000, 65536", "5000000, 65536"})
+    void aFrameThatArrivesInPiecesLeavesAtMostItsChecksumUnread(int bytes, int piece) {
+        byte[] payload = new byte[bytes];
+        new Random(1).nextBytes(payload);
+        ByteBuf in = Unpooled.wrappedBuffer(encode(message(Kind.REQUEST, payload), true));
+        PartialFrame partial = new PartialFrame(Frame.header(in, bytes));
+        in.skipBytes(Frame.HEADER_BYTES);
+        for (int end = Frame.HEADER_BYTES; end < in.capacity(); end += piece) {
+            assertThat(partial.read(in.writerIndex(end))).isNull();
+            assertThat(in.readableBytes()).isLessThan(Integer.BYTES);
+        }
+        assertThat(partial.read(in.writerIndex(in.capacity()))).isEqualTo(wrap(payload));
+        assertThat(in.isReadable()).isFalse();
+    }
+
     private static String headerCrc(Message message) {
         byte[] frame = encode(message, false);
         return "%08x".formatted(Frame.crc(ByteBuffer.wrap(frame, 0, Frame.HEADER_CRC_AT)));
@@ -221,9 +237,9 @@ final class FrameTest {
 
     @Test
     void aBlockThatIsShorterThanItsHeaderSaysIsRefused() {
-        byte[] compressed =
-                ByteBufUtil.getBytes(
-                        Unpooled.wrappedBuffer(PayloadCompression.compress(wrap(new byte[1000]))));
+        ByteBuf block = Unpooled.wrappedBuffer(new byte[1000]);
+        PayloadCompression.compress(block, 0);
+        byte[] compressed = ByteBufUtil.getBytes(block);
         assertThatThrownBy(() -> PayloadCompression.decompress(compressed, 1001))
                 .isInstanceOf(MessagingFormatException.class)
                 .hasMessageContaining("has 1000 bytes, its header says 1001");
