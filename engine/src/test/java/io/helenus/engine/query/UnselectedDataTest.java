@@ -55,6 +55,40 @@ class UnselectedDataTest {
         }
     }
 
+    @Test
+    @Tag("ci")
+    void replicasFilterLargeScans() throws IOException {
+        try (EmbeddedCluster cluster = EmbeddedCluster.start(directory)) {
+            LocalNode node = new LocalNode(cluster, Layout.named("rf2"));
+            create(node, "{'class': 'SimpleStrategy', 'replication_factor': 2}");
+            node.run("CREATE TABLE f (p int, c int, v int, w text, PRIMARY KEY (p, c))");
+            for (int v = -20; v < 20; v++) {
+                node.execute(
+                        "UPDATE f SET v = ?, w = ? WHERE p = 1 AND c IN ?",
+                        "%d, '%s', %s"
+                                .formatted(
+                                        v,
+                                        "w".repeat(100),
+                                        IntStream.range(200 * v, 200 * v + 200).boxed().toList()),
+                        0,
+                        null);
+            }
+            assertFiltered(node);
+        }
+    }
+
+    private static void assertFiltered(LocalNode node) {
+        for (String where : List.of("", "p = 1 AND ")) {
+            String count = "SELECT count(*) FROM f WHERE " + where;
+            assertThat(node.query(count + "v = 17 ALLOW FILTERING").lines()).contains(": 200");
+            assertThat(node.query(count + "v > -2 ALLOW FILTERING").lines()).contains(": 4200");
+            assertThat(node.query(count + "v <= 1 ALLOW FILTERING").lines()).contains(": 4400");
+        }
+        assertThat(node.query("SELECT count(*) FROM f").lines()).contains(": 8000");
+        assertThat(node.query("SELECT w FROM f WHERE v = 19 LIMIT 1 ALLOW FILTERING").lines())
+                .contains(": '" + "w".repeat(100) + "'");
+    }
+
     /// Each collection exceeds both an event loop's budget and one response of a replica.
     private static void assertStaysOnLoop(LocalNode node) {
         node.execute(

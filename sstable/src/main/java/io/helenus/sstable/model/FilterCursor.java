@@ -5,12 +5,32 @@ abstract class FilterCursor extends ValueCursor {
     final RowCursor source;
     final ByteWriter rewritten = new ByteWriter(256);
 
+    // The source's key, because each call through a stack of cursors is megamorphic.
+    private byte[] keyArray = NOTHING;
+    private int keyOffset;
+    private int keyLength;
+
     FilterCursor(RowCursor source) {
         this.source = source;
     }
 
+    /// Call it after each step of the source.
+    @SuppressWarnings("ReferenceEquality") // saves a write barrier
+    final void takeKindAndKey() {
+        setKind(source.kind());
+        if (kind == Kind.END) {
+            return;
+        }
+        byte[] array = source.keyArray();
+        if (keyArray != array) {
+            keyArray = array;
+        }
+        keyOffset = source.keyOffset();
+        keyLength = source.keyLength();
+    }
+
     final void takeKindAndDeletions() {
-        kind = source.kind();
+        takeKindAndKey();
         beforeTimestamp = source.beforeTimestamp();
         beforeTime = source.beforeDeletionTime();
         afterTimestamp = source.afterTimestamp();
@@ -46,17 +66,17 @@ abstract class FilterCursor extends ValueCursor {
 
     @Override
     public final byte[] keyArray() {
-        return source.keyArray();
+        return keyArray;
     }
 
     @Override
     public final int keyOffset() {
-        return source.keyOffset();
+        return keyOffset;
     }
 
     @Override
     public int keyLength() {
-        return source.keyLength();
+        return keyLength;
     }
 
     @Override

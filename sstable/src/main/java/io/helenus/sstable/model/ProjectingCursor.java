@@ -50,6 +50,15 @@ final class ProjectingCursor extends FilterCursor {
             return;
         }
         source.nextInto(item);
+        if (item.kind == Kind.ROW
+                && !item.isCovered
+                && !item.isDeferred
+                && item.valueLength <= projection.valueBytesKept) {
+            // A merge reads the rest from the item.
+            setKind(Kind.ROW);
+            setDeletion(NO_DELETION, 0);
+            return;
+        }
         takeKindAndDeletions();
         if (kind != Kind.END && !item.isDeferred) {
             projectInto(item);
@@ -74,15 +83,15 @@ final class ProjectingCursor extends FilterCursor {
     /// @return false if the whole item is omitted
     private boolean project() {
         takeValue();
-        if (kind == Kind.ROW && source.valueLength() > Projection.VALUE_BYTES_KEPT) {
+        if (kind == Kind.ROW && valueLength > projection.valueBytesKept) {
             projectRow();
         }
         return kind != Kind.ELEMENT || projectElement();
     }
 
     private void projectRow() {
-        byte[] array = source.valueArray();
-        row.wrap(array, source.valueOffset(), source.valueLength());
+        byte[] array = valueArray;
+        row.wrap(array, valueOffset, valueLength);
         boolean hasOmissions = false;
         while (!hasOmissions && row.nextCell()) {
             hasOmissions = isOmitted(row.cell().columnId, row.cell());
@@ -90,7 +99,7 @@ final class ProjectingCursor extends FilterCursor {
         if (!hasOmissions) {
             return;
         }
-        row.wrap(array, source.valueOffset(), source.valueLength());
+        row.wrap(array, valueOffset, valueLength);
         writer.beginAs(rewritten.clear(), array, row, true, true);
         while (row.nextCell()) {
             CellView cell = row.cell();
@@ -111,13 +120,13 @@ final class ProjectingCursor extends FilterCursor {
     }
 
     private boolean isOmitted(int columnId, CellView cell) {
-        return cell.valueLength > Projection.VALUE_BYTES_KEPT && projection.isUnneeded(columnId);
+        return cell.valueLength > projection.valueBytesKept && projection.isUnneeded(columnId);
     }
 
     /// @return false if the whole element is omitted
     private boolean projectElement() {
-        byte[] array = source.valueArray();
-        CellView cell = element.wrap(array, source.valueOffset(), source.valueLength()).cell();
+        byte[] array = valueArray;
+        CellView cell = element.wrap(array, valueOffset, valueLength).cell();
         int rowKeyBytes = source.keyLength() - element.suffixLength();
         int columnId =
                 ByteWriter.getUnsignedShort(source.keyArray(), source.keyOffset() + rowKeyBytes);
@@ -125,7 +134,7 @@ final class ProjectingCursor extends FilterCursor {
                 && projection.isUnneeded(columnId)
                 && cell.isLive(nowSeconds)
                 && isRedundant(cell, rowKeyBytes + RowKeys.COLUMN_ID_BYTES)) {
-            projection.countOmitted(source.keyLength() + source.valueLength());
+            projection.countOmitted(source.keyLength() + valueLength);
             if (latestExpiry == NEVER && columnId < COLUMN_ID_MAX) {
                 collection.setLength(rowKeyBytes).writeShort(columnId + 1);
                 source.skipTo(collection.array(), 0, collection.length());

@@ -11,11 +11,18 @@ public final class Projection {
 
     public static final int ELEMENTS_KEPT = 16;
 
+    final int valueBytesKept;
     private final BitSet unneeded;
     private long omittedBytes;
 
     /// @param unneeded column ids; not modified
     public Projection(BitSet unneeded) {
+        this(unneeded, VALUE_BYTES_KEPT);
+    }
+
+    /// @param valueBytesKept at least the eight bytes of a counter
+    public Projection(BitSet unneeded, int valueBytesKept) {
+        this.valueBytesKept = valueBytesKept;
         this.unneeded = unneeded;
     }
 

@@ -26,7 +26,7 @@ public final class PurgingCursor extends FilterCursor {
     public boolean nextWithin(int items) {
         if (isAtSpelling) {
             isAtSpelling = false;
-            kind = source.kind();
+            takeKindAndKey();
             if (takeEntry()) {
                 return true;
             }
@@ -35,7 +35,7 @@ public final class PurgingCursor extends FilterCursor {
             if (!source.nextWithin(left)) {
                 return false;
             }
-            kind = source.kind();
+            takeKindAndKey();
             if (!isBegun) {
                 isBegun = true;
                 changeDeletion(source.beforeTimestamp(), source.beforeDeletionTime());
@@ -89,7 +89,7 @@ public final class PurgingCursor extends FilterCursor {
     /// The key of a row is a prefix of the keys of its elements.
     @Override
     public int keyLength() {
-        return isAtSpelling && spelling != null ? spelling.keyLength : source.keyLength();
+        return isAtSpelling && spelling != null ? spelling.keyLength : super.keyLength();
     }
 
     /// @param timestamp of the deletion that is in force from here on in the source
@@ -103,21 +103,18 @@ public final class PurgingCursor extends FilterCursor {
     }
 
     private boolean takeEntry() {
-        rewritten.clear();
+        takeValue();
         return switch (purger.purge(
                 kind,
-                source.keyArray(),
-                source.keyOffset(),
-                source.keyLength(),
-                source.valueArray(),
-                source.valueOffset(),
-                source.valueLength(),
+                keyArray(),
+                keyOffset(),
+                super.keyLength(),
+                valueArray,
+                valueOffset,
+                valueLength,
                 rules,
-                rewritten)) {
-            case ALL -> {
-                takeValue();
-                yield true;
-            }
+                rewritten.clear())) {
+            case ALL -> true;
             case SOME -> {
                 takeRewritten();
                 yield true;

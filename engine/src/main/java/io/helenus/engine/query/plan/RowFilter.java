@@ -4,15 +4,18 @@ import io.helenus.engine.error.CqlException;
 import io.helenus.engine.query.term.ValueTerm;
 import io.helenus.engine.query.value.Evaluation;
 import io.helenus.engine.query.value.Slice;
+import io.helenus.engine.schema.ColumnKind;
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.storage.index.format.ColumnIndex;
 import io.helenus.engine.storage.index.format.IndexSearch;
 import io.helenus.engine.storage.index.format.TextPattern;
+import io.helenus.engine.storage.selection.CellFilter;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.Elements;
 import io.helenus.engine.types.ListType;
 import io.helenus.engine.types.MapType;
 import io.helenus.engine.types.Names;
+import io.helenus.engine.types.NativeType;
 import io.helenus.engine.types.value.Comparands;
 import io.helenus.engine.util.Preconditions;
 import io.helenus.engine.util.budget.Charge;
@@ -213,6 +216,27 @@ public final class RowFilter {
     public static final class Check {
         private static final int TERM_WORK = 32;
         private static final int SHOWN_BYTES_MAX = 64;
+        private static final int CELL_FILTER_BYTES_MAX = 4 << 10;
+
+        /// Types whose values are equal only if their bytes are.
+        private static final List<CqlType> BYTEWISE =
+                List.of(
+                        NativeType.TEXT,
+                        NativeType.ASCII,
+                        NativeType.BLOB,
+                        NativeType.UUID,
+                        NativeType.TIMEUUID,
+                        NativeType.DATE,
+                        NativeType.TIME);
+
+        /// Further such types, which are ordered as signed integers.
+        private static final List<CqlType> SIGNED =
+                List.of(
+                        NativeType.TINYINT,
+                        NativeType.SMALLINT,
+                        NativeType.INT,
+                        NativeType.BIGINT,
+                        NativeType.TIMESTAMP);
 
         private final ColumnSchema column;
         private final Operator operator;
@@ -261,6 +285,27 @@ public final class RowFilter {
 
         public ColumnSchema column() {
             return column;
+        }
+
+        /// A condition on the stored bytes that accepts at least the same rows; null if there is none.
+        public @Nullable CellFilter asCellFilter() {
+            if (isNegated
+                    || index != null
+                    || column.kind() != ColumnKind.REGULAR
+                    || values.size() != 1
+                    || value().length > CELL_FILTER_BYTES_MAX) {
+                return null;
+            }
+            boolean isSigned = SIGNED.contains(column.type());
+            return switch (operator) {
+                case EQ ->
+                        isSigned || BYTEWISE.contains(column.type())
+                                ? new CellFilter(column.id(), 0, value())
+                                : null;
+                case GT, GE -> isSigned ? new CellFilter(column.id(), 1, value()) : null;
+                case LT, LE -> isSigned ? new CellFilter(column.id(), -1, value()) : null;
+                default -> null;
+            };
         }
 
         public boolean hasPattern() {

@@ -208,6 +208,11 @@ public final class SelectExecution {
                         && !commands.command().isNarrowed();
         commands.command()
                 .select(selectPlan.elements().bind(workspace.evaluation, limitsRows ? limit : 0));
+        if (!selectPlan.returnsMostRows()
+                && !commands.command().isNarrowed()
+                && !selectPlan.table().keepsSiblings()) {
+            commands.command().allowBulk(values.cellFilter(selectPlan));
+        }
     }
 
     private void guard(SelectPlan selectPlan, Request asked, GuardrailCheck check) {

@@ -12,7 +12,9 @@ import io.helenus.engine.query.selector.Selector;
 import io.helenus.engine.query.term.ValueTerm;
 import io.helenus.engine.query.value.Evaluation;
 import io.helenus.engine.query.value.Slice;
+import io.helenus.engine.storage.selection.CellFilter;
 import io.helenus.sstable.model.ByteWriter;
+import io.helenus.sstable.model.RowReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -112,6 +114,21 @@ final class SelectValues {
                 return;
             }
         }
+    }
+
+    /// One filter that replicas can apply, preferably an equality; null if there is none.
+    @Nullable CellFilter cellFilter(SelectPlan plan) {
+        if (plan.fetched().mayHaveElements() || plan.fetched().deciding() != RowReader.ALL) {
+            return null;
+        }
+        CellFilter best = null;
+        for (int i = 0; i < checks.size(); i++) {
+            CellFilter filter = checks.get(i).asCellFilter();
+            if (filter != null && (best == null || filter.order() == 0)) {
+                best = filter;
+            }
+        }
+        return best;
     }
 
     /// The bound filters, in the order of the plan's.

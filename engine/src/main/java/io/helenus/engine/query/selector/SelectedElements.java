@@ -61,7 +61,9 @@ public final class SelectedElements {
                 skipsElements ? bounds(evaluation) : null,
                 rows,
                 livenessColumns,
-                evaluation.nowSeconds());
+                evaluation.nowSeconds(),
+                false,
+                null);
     }
 
     private List<byte[]> bounds(Evaluation evaluation) {

@@ -4,6 +4,7 @@ import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.replication.request.BlockingWaiter;
 import io.helenus.engine.replication.request.ReplicaClient;
 import io.helenus.engine.replication.request.ResponseWaiter;
+import io.helenus.engine.storage.selection.RowSelection;
 import io.helenus.sstable.model.BlockNotCachedException;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -86,6 +87,10 @@ public final class AsyncRead implements ResponseWaiter {
     ///
     /// @return null if the command has changed
     public @Nullable RowAccess resume(ReadCommand again) {
+        RowSelection bulk = again.bulkSelection();
+        if (bulk != null) {
+            command.allowBulk(bulk.filter()); // a function may have given it another value
+        }
         return command.readsTheSameAs(again)
                 ? new ReplicaReadMerger(calls, command, level, new BlockingWaiter())
                         .continuing(rows)

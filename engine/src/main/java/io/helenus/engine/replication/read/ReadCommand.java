@@ -3,6 +3,7 @@ package io.helenus.engine.replication.read;
 import io.helenus.engine.cluster.placement.ReplicatedTable;
 import io.helenus.engine.replication.replica.protocol.KeyRange;
 import io.helenus.engine.storage.index.format.IndexSearch;
+import io.helenus.engine.storage.selection.CellFilter;
 import io.helenus.engine.storage.selection.RowSelection;
 import io.helenus.engine.storage.tombstone.TombstoneRules;
 import io.helenus.engine.util.Preconditions;
@@ -39,6 +40,7 @@ public final class ReadCommand {
     private int @Nullable [] columns;
     private @Nullable BitSet unneeded;
     private @Nullable RowSelection selection;
+    private @Nullable RowSelection bulkSelection;
     private @Nullable TombstoneRules tombstones;
     private Runnable pause = () -> {};
     private Kind kind = Kind.ROW;
@@ -63,6 +65,7 @@ public final class ReadCommand {
         table = ofTable;
         columns = wantedColumns;
         unneeded = null;
+        bulkSelection = null;
         selection = null;
         tombstones = null;
         reversed = false;
@@ -150,6 +153,16 @@ public final class ReadCommand {
 
     Runnable pause() {
         return pause;
+    }
+
+    /// Lets replicas omit more once the read has proved large. After [#select].
+    public void allowBulk(@Nullable CellFilter filter) {
+        bulkSelection =
+                unneeded == null && filter == null ? null : RowSelection.bulk(selection, filter);
+    }
+
+    @Nullable RowSelection bulkSelection() {
+        return bulkSelection;
     }
 
     public @Nullable RowSelection selection() {
@@ -374,6 +387,7 @@ public final class ReadCommand {
         copy.key.writeBytes(key.array(), 0, key.length());
         copy.endKey = endKey;
         copy.selection = selection;
+        copy.bulkSelection = bulkSelection;
         copy.tombstones = tombstones;
         copy.resumedPartition = resumedPartition;
         return copy;

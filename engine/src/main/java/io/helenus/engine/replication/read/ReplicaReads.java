@@ -50,6 +50,7 @@ final class ReplicaReads implements ReplicaIndexScan.Rounds {
     private @Nullable ReadProfile profile;
     private @Nullable BitSet unneeded; // null once projected responses have differed
     private @Nullable RowSelection selection; // likewise
+    private @Nullable RowSelection bulkSelection; // likewise
     private @Nullable TombstoneGaps gaps;
 
     ReplicaReads(
@@ -73,6 +74,7 @@ final class ReplicaReads implements ReplicaIndexScan.Rounds {
                         : configured;
         unneeded = command.unneeded();
         selection = command.selection();
+        bulkSelection = command.bulkSelection();
         // Replicas decide expiry by this clock, and a request may have set an earlier time.
         TombstoneRules rules = command.tombstones();
         if (rules != null && rules.nowSeconds() >= grace.nowSeconds() - 1) {
@@ -139,6 +141,10 @@ final class ReplicaReads implements ReplicaIndexScan.Rounds {
         if (gaps != null && allLive(replicas, calls::canSelect)) {
             question = question.withGaps(gaps);
         }
+        // A small read stays usable for read repair, and a profile counts all scanned rows.
+        if (bulkSelection != null && receivedBytes >= RESPONSE_BYTES_MIN && profile == null) {
+            selection = bulkSelection;
+        }
         if (selection != null && allLive(replicas, calls::canSelect)) {
             question = question.selecting(selection);
         }
@@ -147,6 +153,7 @@ final class ReplicaReads implements ReplicaIndexScan.Rounds {
 
     /// Requests all elements and rows from now on.
     void dropSelection() {
+        bulkSelection = null;
         selection = null;
     }
 
@@ -224,7 +231,7 @@ final class ReplicaReads implements ReplicaIndexScan.Rounds {
             // Read repair needs the omitted values, and an omitted element may keep a row alive.
             // The row that one replica seems to miss may be deleted there by an omitted tombstone.
             unneeded = null;
-            selection = null;
+            dropSelection();
             GracePeriod tombstones =
                     mayLackTombstones ? GracePeriod.ENDLESS : result.question().grace();
             ReadRound again = round(round.replicas(), result.question().ranges(), tombstones);

@@ -56,7 +56,8 @@
 /// value. The reads of LWT conditions and of anti-entropy repair are not projected.
 ///
 /// From internode version 9, the request also names the selected elements, and the rows per partition that `DISTINCT` or
-/// `PER PARTITION LIMIT` needs ([io.helenus.engine.storage.selection]). What replicas skip counts as omitted.
+/// `PER PARTITION LIMIT` needs ([io.helenus.engine.storage.selection]). What replicas skip counts as omitted. Once a filter or an aggregate
+/// has received 256 KiB, replicas also omit small unneeded values, and the rows that one simple condition rejects.
 ///
 /// # Read repair
 ///

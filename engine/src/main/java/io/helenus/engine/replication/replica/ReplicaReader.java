@@ -34,8 +34,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReferenceArray;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Serves read requests from this node's storage. Any thread.
@@ -73,6 +73,10 @@ public final class ReplicaReader {
     /// Less than the lowest limit that messages can have.
     private static final int ANSWER_BYTES_MAX = 16 << 20;
 
+    /// Of all responses that wait for a reader thread. Further ones start again there.
+    private static final int SUSPENDED_BYTES_MAX = 8 << 20;
+
+    private final AtomicLong suspendedBytes = new AtomicLong();
     private final StorageEngine storage;
     private final Executor readers;
     private final RecoveryGate gate;
@@ -100,11 +104,11 @@ public final class ReplicaReader {
             gate.defer(asker, () -> ask(question, asker));
             return;
         }
-        ByteWriter answer = new ByteWriter(256);
+        ResponseDraft draft = new ResponseDraft(question);
         try {
             // A profile counts one attempt, and the caller may be a virtual thread.
-            if (!question.profiled() && answer(question, asker, false, answer)) {
-                asker.answered(answer);
+            if (!question.profiled() && answer(question, asker, false, draft)) {
+                asker.answered(draft.out);
                 return;
             }
         } catch (RuntimeException e) {
@@ -112,49 +116,58 @@ public final class ReplicaReader {
             return;
         }
         Trace trace = Trace.current();
-        Runnable again = () -> askWithDisk(question, asker);
+        int held =
+                suspendedBytes.get() + draft.heldBytes() <= SUSPENDED_BYTES_MAX
+                        ? draft.heldBytes()
+                        : 0;
+        suspendedBytes.addAndGet(held);
+        ResponseDraft next = held > 0 ? draft : new ResponseDraft(question);
+        Runnable again =
+                () -> {
+                    suspendedBytes.addAndGet(-held);
+                    askWithDisk(question, asker, next);
+                };
         if (trace != null && !question.profiled()) {
-            trace.add("Block cache miss: restarting the read on a reader thread");
+            trace.add("Block cache miss: moving the read to a reader thread");
         }
         try {
             readers.execute(trace == null ? again : () -> trace.run(again));
         } catch (RejectedExecutionException e) {
+            suspendedBytes.addAndGet(-held);
             asker.failed(e);
         }
     }
 
-    private void askWithDisk(ReadRequest question, Requester asker) {
+    private void askWithDisk(ReadRequest question, Requester asker, ResponseDraft draft) {
         if (asker.isExpired()) {
             asker.failed(RequestDroppedException.expired());
             return;
         }
-        ByteWriter answer = new ByteWriter(256);
+
         try {
-            boolean _ = answer(question, asker, true, answer);
+            boolean _ = answer(question, asker, true, draft);
         } catch (RuntimeException e) {
             asker.failed(e);
             return;
         }
-        asker.answered(answer);
+        asker.answered(draft.out);
     }
 
     /// @return false if it takes a disk, or too long, and may not
-    private boolean answer(ReadRequest question, Requester asker, boolean mayWait, ByteWriter out) {
-        ResponseProjection projection = new ResponseProjection(question);
+    private boolean answer(
+            ReadRequest question, Requester asker, boolean mayWait, ResponseDraft draft) {
         try {
-            return answer(question, asker, projection, mayWait, out);
+            return attempt(question, asker, mayWait, draft);
         } catch (UnknownLivenessException e) {
-            projection.stopSkippingInReverse();
-            return answer(question, asker, projection, mayWait, out.clear());
+            draft.projection.stopSkippingInReverse();
+            return attempt(question, asker, mayWait, draft);
         }
     }
 
-    private boolean answer(
-            ReadRequest question,
-            Requester asker,
-            ResponseProjection projection,
-            boolean mayWait,
-            ByteWriter out) {
+    private boolean attempt(
+            ReadRequest question, Requester asker, boolean mayWait, ResponseDraft draft) {
+        ResponseProjection projection = draft.projection;
+        ByteWriter out = draft.out;
         TableStore table = storage.table(question.table());
         if (table == null) {
             throw new UnknownTableException(question.table());
@@ -168,40 +181,39 @@ public final class ReplicaReader {
                 question.profiled() && asker.acceptsWorkCounts()
                         ? WorkCounts.soFar(buffers.context.work())
                         : null;
-        BooleanSupplier hasReadEnough = projection::hasReadEnough;
         try (ReadView view = table.read(buffers.context);
                 ReplicaSearches searches = ReplicaSearches.of(view, question, mayWait)) {
             view.project(projection.values());
             view.readFor(question.grace().equals(GracePeriod.OF_SYNC) ? Job.REPAIR : null);
-            for (KeyRange range : question.ranges()) {
-                int left = question.bytesMax() - out.length();
-                if ((left <= 0 || hasReadEnough.getAsBoolean()) && out.length() > 0) {
-                    break; // who asked goes on here
-                }
-                ByteWriter digests = buffers.writer.expectGaps(range.search == null ? rules : null);
+            draft.begin(view);
+            for (KeyRange range = draft.range();
+                    range != null;
+                    draft.nextSection(), range = draft.range()) {
+                int left = draft.bytesLeft();
+                ReadResponseWriter begun = draft.suspended();
+                ReadResponseWriter writer = begun == null ? buffers.writer : begun;
+                ByteWriter digests = writer.expectGaps(range.search == null ? rules : null);
                 if (searches != null && range.search != null) {
-                    searches.write(range, buffers.writer, left, out);
+                    searches.write(range, writer, left, out);
                     continue;
                 }
-                RowCursor merged = open(view, range, mayWait);
-                if (rules != null) {
-                    merged =
-                            view.skipTombstones(
-                                    merged, rules, digests, () -> requireWaiting(asker));
-                }
-                try (RowCursor cursor =
-                        purged(projection.apply(merged, range), range, question.grace())) {
-                    int rows =
-                            buffers.writer.write(
-                                    cursor,
-                                    range.reversed,
-                                    question.rowsMax(),
-                                    left,
-                                    hasReadEnough,
-                                    out);
-                    if (rows == ReadResponseWriter.CUT_SHORT) {
+                try {
+                    RowCursor merged =
+                            open(view, begun == null ? range : begun.remaining(range), mayWait);
+                    if (rules != null) {
+                        merged =
+                                view.skipTombstones(
+                                        merged, rules, digests, () -> requireWaiting(asker));
+                    }
+                    if (!draft.write(
+                            writer,
+                            purged(projection.apply(merged, range), range, question.grace()),
+                            range.reversed)) {
                         break;
                     }
+                } catch (BlockNotCachedException e) {
+                    draft.suspend(view, writer);
+                    return false;
                 }
             }
             recordSSTables(table, question, view.sstablesRead());

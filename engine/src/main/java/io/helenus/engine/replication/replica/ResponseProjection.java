@@ -2,6 +2,8 @@ package io.helenus.engine.replication.replica;
 
 import io.helenus.engine.replication.replica.protocol.KeyRange;
 import io.helenus.engine.replication.replica.protocol.ReadRequest;
+import io.helenus.engine.storage.selection.CellFilter;
+import io.helenus.engine.storage.selection.CellFilterCursor;
 import io.helenus.engine.storage.selection.ElementSkipCursor;
 import io.helenus.engine.storage.selection.PartitionLimitCursor;
 import io.helenus.engine.storage.selection.RowSelection;
@@ -15,7 +17,13 @@ final class ResponseProjection {
     /// Omitted values are still read from storage, so they must end a response before its request times out.
     private static final int OMITTED_BYTES_MAX = 64 << 20;
 
+    /// The same for filtered rows, which cost more for each byte.
+    private static final int FILTERED_BYTES_MAX = 8 << 20;
+
     private final @Nullable Projection values;
+    private final @Nullable Projection smallValues; // in a bulk read, applied after the merge
+    private @Nullable CellFilterCursor filtered;
+    private long filteredBytes; // of earlier ranges
     private final @Nullable RowSelection selection;
     private final long nowSeconds;
     private @Nullable ElementSkipCursor elements;
@@ -30,6 +38,10 @@ final class ResponseProjection {
         // The response has tombstones for the cells that have expired by the request's time.
         RowSelection selected = request.selection();
         selection = selected == null ? null : selected.notBefore(nowSeconds);
+        smallValues =
+                unneeded != null && values != null && selected != null && selected.isBulk()
+                        ? new Projection(unneeded, Long.BYTES)
+                        : null;
     }
 
     /// Null if all values are needed.
@@ -49,7 +61,15 @@ final class ResponseProjection {
                             .open(cursor, selection, range.reversed);
             cursor = elements;
         }
-        if (values != null) {
+        CellFilter filter = selection == null ? null : selection.filter();
+        if (filter != null) {
+            filteredBytes = filteredBytes();
+            filtered = new CellFilterCursor(cursor, filter, OMITTED_BYTES_MAX);
+            cursor = filtered;
+        }
+        if (smallValues != null) {
+            cursor = smallValues.omitValues(cursor);
+        } else if (values != null) {
             cursor =
                     range.reversed || elements != null
                             ? values.omitValues(cursor)
@@ -68,12 +88,21 @@ final class ResponseProjection {
     }
 
     boolean hasReadEnough() {
-        return values != null && values.omittedBytes() > OMITTED_BYTES_MAX;
+        return omittedBytes() > OMITTED_BYTES_MAX || filteredBytes() > FILTERED_BYTES_MAX;
+    }
+
+    private long omittedBytes() {
+        return (values == null ? 0 : values.omittedBytes())
+                + (smallValues == null ? 0 : smallValues.omittedBytes());
+    }
+
+    private long filteredBytes() {
+        return filteredBytes + (filtered == null ? 0 : filtered.omittedBytes());
     }
 
     boolean hasOmissions() {
         return hasOmissions
-                || values != null && values.omittedBytes() > 0
+                || omittedBytes() + filteredBytes() > 0
                 || elements != null && elements.hasSkipped()
                 || rows != null && rows.hasSkipped();
     }

@@ -17,16 +17,34 @@ import org.jspecify.annotations.Nullable;
 /// @param rowsPerPartition how many live rows suffice; 0 for all
 /// @param livenessColumns ids of the columns whose live cells prove that their row exists; dropped ones are not among them
 /// @param nowSeconds a cell that has expired by then proves nothing
+/// @param isBulk whether the read has proved so large that small unneeded values are worth omitting too
+/// @param filter of a bulk read; null for all rows
 public record RowSelection(
         @Nullable List<byte[]> elementBounds,
         int rowsPerPartition,
         BitSet livenessColumns,
-        long nowSeconds) {
+        long nowSeconds,
+        boolean isBulk,
+        @Nullable CellFilter filter) {
+    /// @param selection null for all elements and rows
+    public static RowSelection bulk(@Nullable RowSelection selection, @Nullable CellFilter filter) {
+        return selection == null
+                ? new RowSelection(null, 0, new BitSet(0), 0, true, filter)
+                : new RowSelection(
+                        selection.elementBounds,
+                        selection.rowsPerPartition,
+                        selection.livenessColumns,
+                        selection.nowSeconds,
+                        true,
+                        filter);
+    }
+
     /// The same selection, with a time that is not earlier than the given one.
     public RowSelection notBefore(long seconds) {
         return seconds <= nowSeconds
                 ? this
-                : new RowSelection(elementBounds, rowsPerPartition, livenessColumns, seconds);
+                : new RowSelection(
+                        elementBounds, rowsPerPartition, livenessColumns, seconds, isBulk, filter);
     }
 
     /// Whether entries that were read with this selection suffice for another one.

@@ -6,8 +6,9 @@
 /// | `RowSelection` | the elements, and the rows per partition, that a read needs |
 /// | `ElementSkipCursor` | seeks past the other elements of large collections |
 /// | `PartitionLimitCursor` | seeks to the next partition after enough live rows |
+/// | `CellFilter`, `CellFilterCursor` | omit the rows that one condition rejects |
 ///
-/// A row exists while any of its cells is live, selected or not. Both cursors therefore emit the cells that prove a row
+/// A row exists while any of its cells is live, selected or not. The seeking cursors therefore emit the cells that prove a row
 /// live before they rely on them, and a reader of their output reaches the same conclusion.
 @NullMarked
 package io.helenus.engine.storage.selection;

@@ -1,6 +1,7 @@
 package io.helenus.engine.replication.replica.protocol;
 
 import io.helenus.engine.storage.index.format.IndexSearch;
+import io.helenus.engine.storage.selection.CellFilter;
 import io.helenus.engine.storage.selection.RowSelection;
 import io.helenus.engine.util.binary.Binary;
 import io.helenus.sstable.model.ByteWriter;
@@ -49,6 +50,8 @@ import org.jspecify.annotations.Nullable;
 /// | count    | i32         | of the element bounds, which is even; -1 for all elements  |
 /// | bounds   | varint n, n | each: u16 column id and an optional path, ascending        |
 /// | liveness | varint n, n | the columns that keep a row alive, in the form of unneeded |
+/// | bulk     | u8          | 0 no, 1 yes, 2 with a filter                               |
+/// | filter   | …           | with bulk 2: u16 column id, i8 order, varint n, n value    |
 ///
 /// @param profiled whether the response is to end with an [SSTableTrailer]
 /// @param unneeded ids of the columns whose content the response may omit; null if the request is not projected
@@ -70,6 +73,7 @@ public record ReadRequest(
     private static final int TO_RING_END = 0x10;
     private static final int SELECTION = 0x20;
     private static final int FILLS_CACHE = 0x40;
+    private static final int FILTERED = 2;
     private static final IndexSearch.Kind[] KINDS = IndexSearch.Kind.values();
     private static final int HEADER_BYTES = 2 * Long.BYTES + 4 * Integer.BYTES;
 
@@ -169,6 +173,13 @@ public record ReadRequest(
         }
         byte[] bits = selection.livenessColumns().toByteArray();
         out.writeVarint(bits.length).writeBytes(bits);
+        CellFilter filter = selection.filter();
+        if (filter == null) {
+            out.writeByte(selection.isBulk() ? 1 : 0);
+        } else {
+            out.writeByte(FILTERED).writeShort(filter.columnId()).writeByte(filter.order());
+            out.writeVarint(filter.value().length).writeBytes(filter.value());
+        }
     }
 
     private static @Nullable RowSelection readSelection(ByteBuffer in) {
@@ -187,10 +198,17 @@ public record ReadRequest(
             bounds.add(bytes(in));
             isValid = i == 0 || Arrays.compareUnsigned(bounds.get(i - 1), bounds.get(i)) < 0;
         }
-        if (!isValid) {
+        BitSet liveness = BitSet.valueOf(bytes(in));
+        int bulk = in.hasRemaining() ? in.get() : -1;
+        if (!isValid
+                || bulk < 0
+                || bulk > FILTERED
+                || bulk == FILTERED && in.remaining() <= Short.BYTES) {
             throw new ReplicaFormatException("Read request has an invalid selection");
         }
-        return new RowSelection(count < 0 ? null : bounds, rows, BitSet.valueOf(bytes(in)), now);
+        CellFilter filter =
+                bulk == FILTERED ? new CellFilter(in.getChar(), in.get(), bytes(in)) : null;
+        return new RowSelection(count < 0 ? null : bounds, rows, liveness, now, bulk > 0, filter);
     }
 
     private static int direction(KeyRange range) {

@@ -5,6 +5,7 @@ import io.helenus.engine.storage.tombstone.TombstoneRules;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowCursor.Kind;
+import io.helenus.sstable.model.RowKeys;
 import java.util.Arrays;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -28,11 +29,21 @@ public final class ReadResponseWriter {
     /// Instead of where a row begins: nothing is before it in the answer.
     private static final int FIRST = -1;
 
+    /// Reserved with a value, so that the end of the section does not double an array that a large value has filled.
+    private static final int TAIL_BYTES = 64;
+
     private final int answerBytesMax;
     private final ByteWriter last = new ByteWriter(256); // key of the item before
     private final ByteWriter row = new ByteWriter(256); // of its row; empty after a boundary
     private long deletedTo;
     private int deletionTime;
+
+    // Of the current section.
+    private int lengthAt;
+    private int rows;
+    private int rowAt;
+    private boolean isRowCounted;
+
     private @Nullable TombstoneRules rules;
     private final ByteWriter gapDigests = new ByteWriter(0);
 
@@ -70,20 +81,81 @@ public final class ReadResponseWriter {
             int bytesMax,
             BooleanSupplier hasReadEnough,
             ByteWriter out) {
-        int lengthAt = out.length();
+        lengthAt = out.length();
         out.writeInt(0);
         last.clear();
         row.clear();
         deletedTo = RowCursor.NO_DELETION;
         deletionTime = 0;
-        int rows = 0;
-        int rowAt = FIRST;
-        boolean isRowCounted = false;
-        DeadItems dead = null;
+        rows = 0;
+        rowAt = FIRST;
+        isRowCounted = false;
         Kind kind = cursor.next();
         if (cursor.beforeTimestamp() != RowCursor.NO_DELETION) {
             kind(BEGIN, cursor.beforeTimestamp(), cursor.beforeDeletionTime(), out);
         }
+        return writeItems(cursor, kind, reversed, rowsMax, bytesMax, hasReadEnough, out);
+    }
+
+    /// Saves a section whose cursor has thrown, for [#resume].
+    ///
+    /// @return null unless it ends in a live row, from which another cursor yields the same items
+    public @Nullable ReadResponseWriter suspend() {
+        if (!isRowCounted || row.length() == 0 || gapDigests.length() > 0) {
+            return null;
+        }
+        ReadResponseWriter saved = new ReadResponseWriter(answerBytesMax);
+        saved.last.exchange(last);
+        saved.row.exchange(row);
+        saved.deletedTo = deletedTo;
+        saved.deletionTime = deletionTime;
+        saved.lengthAt = lengthAt;
+        saved.rows = rows;
+        saved.rowAt = rowAt;
+        saved.isRowCounted = true;
+        return saved;
+    }
+
+    /// The part of a suspended section's range that begins with its last row.
+    public KeyRange remaining(KeyRange range) {
+        byte[] key = row.toArray();
+        if (range.reversed) {
+            key[key.length - 1]++; // behind its elements
+        }
+        return range.rest(key, 0);
+    }
+
+    /// Continues a suspended section with the same limits, and a cursor over its [#remaining] range.
+    public int resume(
+            RowCursor cursor,
+            boolean reversed,
+            int rowsMax,
+            int bytesMax,
+            BooleanSupplier hasReadEnough,
+            ByteWriter out) {
+        Kind kind = cursor.next();
+        while (kind != Kind.END && isWritten(cursor, reversed)) {
+            kind = cursor.next();
+        }
+        return writeItems(cursor, kind, reversed, rowsMax, bytesMax, hasReadEnough, out);
+    }
+
+    private boolean isWritten(RowCursor cursor, boolean reversed) {
+        int order =
+                RowKeys.compare(cursor.keyArray(), cursor.keyOffset(), cursor.keyLength(), last);
+        return reversed ? order >= 0 : order <= 0;
+    }
+
+    private int writeItems(
+            RowCursor cursor,
+            Kind first,
+            boolean reversed,
+            int rowsMax,
+            int bytesMax,
+            BooleanSupplier hasReadEnough,
+            ByteWriter out) {
+        DeadItems dead = null;
+        Kind kind = first;
         while (kind != Kind.END) {
             boolean isNewRow = kind != Kind.BOUNDARY && !isInRow(cursor, rowLength(cursor, kind));
             boolean mayEnd = last.length() > 0 && (isNewRow || kind == Kind.BOUNDARY);
@@ -105,12 +177,12 @@ public final class ReadResponseWriter {
                     && cursor.keyLength() + cursor.valueLength() > answerBytesMax - out.length()) {
                 if (rowAt != FIRST) {
                     out.setLength(rowAt);
-                    endItems(cursor, lengthAt, out);
+                    endItems(cursor, out);
                     leaveRow(reversed, out);
                     return CUT_SHORT;
                 }
                 if (!isNewRow && !reversed) {
-                    endItems(cursor, lengthAt, out);
+                    endItems(cursor, out);
                     rest(
                             cursor.keyArray(),
                             cursor.keyOffset(),
@@ -133,7 +205,7 @@ public final class ReadResponseWriter {
             kind = cursor.next();
         }
         boolean isWhole = kind == Kind.END;
-        endItems(cursor, lengthAt, out);
+        endItems(cursor, out);
         if (isWhole) {
             out.writeInt(0);
             return rows;
@@ -147,7 +219,7 @@ public final class ReadResponseWriter {
         return CUT_SHORT;
     }
 
-    private void endItems(RowCursor cursor, int lengthAt, ByteWriter out) {
+    private void endItems(RowCursor cursor, ByteWriter out) {
         kind(END, cursor.beforeTimestamp(), cursor.beforeDeletionTime(), out);
         int digestBytes = gapDigests.length();
         if (digestBytes > 0) {
@@ -176,7 +248,7 @@ public final class ReadResponseWriter {
     ///
     /// @param rest where the range begins
     public void skip(byte[] rest, ByteWriter out) {
-        int lengthAt = out.length();
+        lengthAt = out.length();
         out.writeInt(0);
         kind(END, RowCursor.NO_DELETION, 0, out);
         out.setInt(lengthAt, out.length() - lengthAt - Integer.BYTES);
@@ -205,14 +277,7 @@ public final class ReadResponseWriter {
     }
 
     private boolean isInRow(RowCursor cursor, int rowLength) {
-        return rowLength == row.length()
-                && Arrays.equals(
-                        row.array(),
-                        0,
-                        rowLength,
-                        cursor.keyArray(),
-                        cursor.keyOffset(),
-                        cursor.keyOffset() + rowLength);
+        return RowKeys.compare(cursor.keyArray(), cursor.keyOffset(), rowLength, row) == 0;
     }
 
     private void write(RowCursor cursor, Kind kind, ByteWriter out) {
@@ -231,6 +296,7 @@ public final class ReadResponseWriter {
     private void entry(int number, RowCursor cursor, ByteWriter out) {
         kind(number, cursor.beforeTimestamp(), cursor.beforeDeletionTime(), out);
         key(cursor.keyArray(), cursor.keyOffset(), cursor.keyLength(), out);
+        out.ensure(cursor.valueLength() + TAIL_BYTES);
         out.writeVarint(cursor.valueLength());
         out.writeBytes(cursor.valueArray(), cursor.valueOffset(), cursor.valueLength());
     }
@@ -251,7 +317,7 @@ public final class ReadResponseWriter {
         int same = Arrays.mismatch(last.array(), 0, last.length(), array, offset, end);
         int shared = same < 0 ? length : same;
         out.writeVarint(shared).writeVarint(length - shared);
-        out.writeBytes(array, offset + shared, length - shared);
-        last.setLength(shared).writeBytes(array, offset + shared, length - shared);
+        out.writeFew(array, offset + shared, length - shared);
+        last.setLength(shared).writeFew(array, offset + shared, length - shared);
     }
 }
