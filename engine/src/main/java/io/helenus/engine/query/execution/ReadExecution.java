@@ -20,6 +20,7 @@ import io.helenus.engine.query.statement.Statement;
 import io.helenus.engine.replication.Coordinator;
 import io.helenus.engine.replication.ratelimit.PartitionAdmission;
 import io.helenus.engine.replication.read.AsyncRead;
+import io.helenus.engine.replication.read.LocalSnapshot;
 import io.helenus.engine.replication.read.ReadCommand;
 import io.helenus.engine.replication.read.ReplicaReadMerger;
 import io.helenus.engine.replication.read.RowAccess;
@@ -27,8 +28,6 @@ import io.helenus.engine.replication.replica.protocol.ReplicaFormatException;
 import io.helenus.engine.replication.request.CoordinatorEnvironment;
 import io.helenus.engine.replication.transaction.PartitionRead;
 import io.helenus.engine.schema.TableSchema;
-import io.helenus.engine.storage.ReadView;
-import io.helenus.engine.storage.selection.UnknownLivenessException;
 import io.helenus.engine.util.clock.WallClock;
 import io.helenus.engine.util.shortcut.Shortcut;
 import io.helenus.engine.util.tracing.Trace;
@@ -37,6 +36,7 @@ import io.helenus.sstable.file.SSTableVersionException;
 import io.helenus.sstable.model.BlockNotCachedException;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowKeys;
+import io.helenus.sstable.selection.UnknownLivenessException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -182,12 +182,7 @@ public final class ReadExecution {
             request.begunMicros = begun;
             return Outcome.NEEDS_IO;
         }
-        if (worker.reads.uses(Shortcut.SKIP_TOMBSTONES)) {
-            worker.select.skipTombstones();
-        }
-        if (worker.reads.uses(Shortcut.SKIP_UNSELECTED)) {
-            worker.select.skipUnselected();
-        }
+        enableShortcuts(worker);
         if (asked == null && !ioAllowed && !request.isTraced()) {
             asked = worker.reads.ask(command, request.consistency);
             if (asked != null) {
@@ -203,16 +198,7 @@ public final class ReadExecution {
             if (worker.reads.isLocal(rows)
                     ? executeLocal(worker, read, request, rows, progress, body, ioAllowed)
                     : worker.select.execute(rows, body)) {
-                if (!plan.isPlainRead()) {
-                    plan.history()
-                            .recordCompleted(
-                                    worker.select.rowsScanned(), worker.select.bytesScanned());
-                }
-                int sstables = localSSTables(worker, rows);
-                meter.read(worker, bound, read, request, sstables, begun);
-                if (ioAllowed) {
-                    trace(read, worker, sstables);
-                }
+                record(worker, bound, read, request, localSSTables(worker, rows), begun, ioAllowed);
                 return Outcome.DONE;
             }
         } catch (BlockNotCachedException e) {
@@ -232,6 +218,35 @@ public final class ReadExecution {
         body.setLength(start);
         request.begunMicros = begun;
         return leaveLoop(worker, plan, request);
+    }
+
+    private static void enableShortcuts(Worker worker) {
+        if (worker.reads.uses(Shortcut.SKIP_TOMBSTONES)) {
+            worker.select.skipTombstones();
+        }
+        if (worker.reads.uses(Shortcut.SKIP_UNSELECTED)) {
+            worker.select.skipUnselected();
+        }
+    }
+
+    /// Records a completed read in its plan's history, the metrics and the trace.
+    private void record(
+            Worker worker,
+            Statement.Bound bound,
+            Statement.Read read,
+            Request request,
+            int sstables,
+            long begunMicros,
+            boolean ioAllowed) {
+        if (!read.plan().isPlainRead()) {
+            read.plan()
+                    .history()
+                    .recordCompleted(worker.select.rowsScanned(), worker.select.bytesScanned());
+        }
+        meter.read(worker, bound, read, request, sstables, begunMicros);
+        if (ioAllowed) {
+            trace(read, worker, sstables);
+        }
     }
 
     private static RowAccess open(
@@ -263,7 +278,7 @@ public final class ReadExecution {
             ExecutionState.@Nullable Progress progress,
             ByteWriter body,
             boolean ioAllowed) {
-        ReadView view = worker.reads.localView();
+        LocalSnapshot view = worker.reads.localSnapshot();
         try {
             if (worker.select.executeLocal(
                     rows, view, progress instanceof SuspendedRead earlier ? earlier : null, body)) {

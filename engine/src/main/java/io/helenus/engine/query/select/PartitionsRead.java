@@ -154,7 +154,7 @@ final class PartitionsRead {
         int ranges = positions.size();
         byte[] onlyRow = ranges == 1 && lookups.applies() ? positions.getFirst().asRow() : null;
         if (onlyRow != null) {
-            return lookUp(commands.command(), onlyRow);
+            return lookUp(access, commands.command(), onlyRow);
         }
         for (int i = 0; i < ranges; i++) {
             int range = plan.reversed() ? ranges - 1 - i : i;
@@ -171,11 +171,11 @@ final class PartitionsRead {
         return true;
     }
 
-    private boolean lookUp(ReadCommand command, byte[] position) {
+    private boolean lookUp(RowAccess access, ReadCommand command, byte[] position) {
         if (!budget.take()) {
             return false;
         }
-        if (lookups.find(rows, command, partition, position)) {
+        if (lookups.find(rows, access, command, partition, position)) {
             isBetweenRows = false;
             rows.offerRow();
         }

@@ -9,15 +9,14 @@ import io.helenus.engine.query.plan.PartitionRestrictions;
 import io.helenus.engine.query.plan.WhereClause;
 import io.helenus.engine.query.plan.Workspace;
 import io.helenus.engine.query.term.ValueTerm;
+import io.helenus.engine.replication.read.LocalSnapshot;
 import io.helenus.engine.replication.read.ReadCommand;
 import io.helenus.engine.replication.read.RowAccess;
 import io.helenus.engine.replication.read.StaleVectors;
 import io.helenus.engine.replication.read.UndroppedRows;
-import io.helenus.engine.replication.replica.PartitionVersion;
 import io.helenus.engine.replication.replica.protocol.IndexNotBuiltException;
 import io.helenus.engine.replication.siblings.SiblingLimit;
 import io.helenus.engine.schema.ColumnKind;
-import io.helenus.engine.storage.ReadView;
 import io.helenus.engine.util.budget.Charge;
 import io.helenus.sstable.model.BlockNotCachedException;
 import io.helenus.sstable.model.ByteWriter;
@@ -124,7 +123,7 @@ public final class SelectExecution {
 
     /// The memory that its buffers retain.
     public long bytes() {
-        return page.bytes() + reader.retainedBytes() + lookups.bytes();
+        return page.bytes() + reader.retainedBytes();
     }
 
     /// Begins to execute a plan over stored rows; `workspace.evaluation` has been started for the request.
@@ -259,9 +258,12 @@ public final class SelectExecution {
     /// As [#execute], for rows that come directly from a view of this node's storage.
     ///
     /// @param suspended an earlier attempt, which is continued if its partition has not changed
-    /// @throws io.helenus.engine.storage.selection.UnknownLivenessException after [#skipUnselected]
+    /// @throws io.helenus.sstable.selection.UnknownLivenessException after [#skipUnselected]
     public boolean executeLocal(
-            RowAccess stored, ReadView view, @Nullable SuspendedRead suspended, ByteWriter body) {
+            RowAccess stored,
+            LocalSnapshot view,
+            @Nullable SuspendedRead suspended,
+            ByteWriter body) {
         PartitionsRead.Position from = null;
         if (suspended != null && suspended.canResume(Objects.requireNonNull(plan), view)) {
             page.restore(suspended.page);
@@ -274,7 +276,7 @@ public final class SelectExecution {
     /// Saves the progress after [#executeLocal] has used up its budget or missed the cache. Its view is still open.
     ///
     /// @return null if the read has to restart
-    public @Nullable SuspendedRead suspend(ReadView view) {
+    public @Nullable SuspendedRead suspend(LocalSnapshot view) {
         SelectPlan selectPlan = Objects.requireNonNull(plan);
         ReadCommand command = commands.command();
         if (command.kind() != ReadCommand.Kind.PARTITIONS
@@ -291,7 +293,7 @@ public final class SelectExecution {
                 ? null
                 : new SuspendedRead(
                         selectPlan,
-                        new PartitionVersion(view, rows.partition().toArray()),
+                        view.versionOf(rows.partition().toArray()),
                         position,
                         page.save(),
                         guard.save());
@@ -299,7 +301,7 @@ public final class SelectExecution {
 
     private boolean execute(
             RowAccess stored,
-            @Nullable ReadView local,
+            @Nullable LocalSnapshot local,
             PartitionsRead.@Nullable Position from,
             ByteWriter body) {
         SelectPlan selectPlan = plan;

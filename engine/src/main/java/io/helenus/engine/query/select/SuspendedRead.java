@@ -1,8 +1,8 @@
 package io.helenus.engine.query.select;
 
 import io.helenus.engine.query.ExecutionState;
+import io.helenus.engine.replication.read.LocalSnapshot;
 import io.helenus.engine.replication.replica.PartitionVersion;
-import io.helenus.engine.storage.ReadView;
 
 /// The progress of a local read by partition key that has left its event loop. It is resumed at most once.
 public final class SuspendedRead implements ExecutionState.Progress {
@@ -30,13 +30,13 @@ public final class SuspendedRead implements ExecutionState.Progress {
 
     /// An unprepared statement may have been bound again. Aggregates belong to their plan, and masks depend on permissions.
     @SuppressWarnings("ReferenceEquality")
-    boolean canResume(SelectPlan current, ReadView view) {
+    boolean canResume(SelectPlan current, LocalSnapshot view) {
         boolean isEquivalent =
                 current == plan
                         || current.table() == plan.table()
                                 && !plan.aggregates()
                                 && !PagingCipher.hasMask(plan.table().columns());
-        return isEquivalent && version.pinIfUnchanged(view);
+        return isEquivalent && view.pinIfUnchanged(version);
     }
 
     @Override

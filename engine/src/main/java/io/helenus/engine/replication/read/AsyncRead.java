@@ -4,8 +4,8 @@ import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.replication.request.BlockingWaiter;
 import io.helenus.engine.replication.request.ReplicaClient;
 import io.helenus.engine.replication.request.ResponseWaiter;
-import io.helenus.engine.storage.selection.RowSelection;
 import io.helenus.sstable.model.BlockNotCachedException;
+import io.helenus.sstable.selection.RowSelection;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 

@@ -42,6 +42,7 @@ public final class ReadExecutor implements AutoCloseable {
 
     private final ReadContext context;
     private final Local local = new Local();
+    private final LocalSnapshot snapshot = new LocalSnapshot(local::view, local.result);
     private final IncrementResolver increments;
     private final ReplicaClient calls;
     private @Nullable ReadProfile profile;
@@ -101,9 +102,8 @@ public final class ReadExecutor implements AutoCloseable {
         return rows instanceof Local;
     }
 
-    /// The view of the open local read.
-    public ReadView localView() {
-        return local.view();
+    public LocalSnapshot localSnapshot() {
+        return snapshot;
     }
 
     public boolean uses(Shortcut shortcut) {
@@ -211,7 +211,7 @@ public final class ReadExecutor implements AutoCloseable {
 
     /// What its buffers hold on to.
     public long bytes() {
-        return local.result.array().length + increments.bytes();
+        return snapshot.bytes() + increments.bytes();
     }
 
     /// Gives up its pins. Between reads.

@@ -6,6 +6,7 @@
 /// | `ReadCommand`, `PositionRange` | describe a read completely before it starts |
 /// | `ReadExecutor` | the entry point: chooses between a local and a replicated read |
 /// | `RowAccess` | the rows of a command, as cursors |
+/// | `LocalSnapshot` | point lookups and partition versions of a local read |
 /// | `UndroppedRows` | the same without the cells that the statement's schema has dropped |
 /// | `AsyncRead` | a replicated read that no thread waits for |
 /// | `ReplicaReadMerger` | requests ranges in rounds, merges the responses and triggers read repair |
@@ -56,7 +57,7 @@
 /// value. The reads of LWT conditions and of anti-entropy repair are not projected.
 ///
 /// From internode version 9, the request also names the selected elements, and the rows per partition that `DISTINCT` or
-/// `PER PARTITION LIMIT` needs ([io.helenus.engine.storage.selection]). What replicas skip counts as omitted. Once a filter or an aggregate
+/// `PER PARTITION LIMIT` needs ([io.helenus.sstable.selection]). What replicas skip counts as omitted. Once a filter or an aggregate
 /// has received 256 KiB, replicas also omit small unneeded values, and the rows that one simple condition rejects.
 ///
 /// # Read repair

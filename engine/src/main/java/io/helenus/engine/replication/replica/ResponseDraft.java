@@ -4,11 +4,11 @@ import io.helenus.engine.replication.replica.protocol.KeyRange;
 import io.helenus.engine.replication.replica.protocol.ReadRequest;
 import io.helenus.engine.replication.replica.protocol.ReadResponseWriter;
 import io.helenus.engine.storage.ReadView;
-import io.helenus.engine.storage.selection.RowSelection;
 import io.helenus.engine.util.shortcut.Shortcut;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowKeys;
+import io.helenus.sstable.selection.RowSelection;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 

@@ -2,13 +2,13 @@ package io.helenus.engine.replication.replica;
 
 import io.helenus.engine.replication.replica.protocol.KeyRange;
 import io.helenus.engine.replication.replica.protocol.ReadRequest;
-import io.helenus.engine.storage.selection.CellFilter;
-import io.helenus.engine.storage.selection.CellFilterCursor;
-import io.helenus.engine.storage.selection.ElementSkipCursor;
-import io.helenus.engine.storage.selection.PartitionLimitCursor;
-import io.helenus.engine.storage.selection.RowSelection;
 import io.helenus.sstable.model.Projection;
 import io.helenus.sstable.model.RowCursor;
+import io.helenus.sstable.selection.CellFilter;
+import io.helenus.sstable.selection.CellFilterCursor;
+import io.helenus.sstable.selection.ElementSkipCursor;
+import io.helenus.sstable.selection.PartitionLimitCursor;
+import io.helenus.sstable.selection.RowSelection;
 import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
@@ -82,7 +82,7 @@ final class ResponseProjection {
         return cursor;
     }
 
-    /// After an [io.helenus.engine.storage.selection.UnknownLivenessException].
+    /// After an [io.helenus.sstable.selection.UnknownLivenessException].
     void stopSkippingInReverse() {
         skipsInReverse = false;
     }

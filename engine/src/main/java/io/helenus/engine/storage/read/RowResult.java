@@ -63,7 +63,7 @@ public final class RowResult {
     }
 
     public long retainedBytes() {
-        return Math.max(length, (long) merged.array().length + scratch.array().length);
+        return Math.max(merged.array().length, scratch.array().length);
     }
 
     public void clear() {

@@ -1,11 +1,11 @@
 package io.helenus.engine.replication.replica.protocol;
 
 import io.helenus.engine.storage.index.format.IndexSearch;
-import io.helenus.engine.storage.selection.CellFilter;
-import io.helenus.engine.storage.selection.RowSelection;
 import io.helenus.engine.util.binary.Binary;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowKeys;
+import io.helenus.sstable.selection.CellFilter;
+import io.helenus.sstable.selection.RowSelection;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// From internode version 4, the top bit of `rows` marks a request as profiled. From version 5, the top bit of
 /// `bytes` marks it as projected. From version 9, the flag `0x10` in `direction` replaces `end` by the end of the ring,
-/// the flag `0x40` has a scan fill the block cache, and a projected request may have a [RowSelection] before its ranges:
+/// the flag `0x08` has a scan fill the block cache, and a projected request may have a [RowSelection] before its ranges:
 ///
 /// | field    | type        | meaning                                                    |
 /// |----------|-------------|------------------------------------------------------------|
@@ -72,7 +72,7 @@ public record ReadRequest(
     private static final int WITHIN_ROW = 3;
     private static final int TO_RING_END = 0x10;
     private static final int SELECTION = 0x20;
-    private static final int FILLS_CACHE = 0x40;
+    private static final int FILLS_CACHE = 0x08;
     private static final int FILTERED = 2;
     private static final IndexSearch.Kind[] KINDS = IndexSearch.Kind.values();
     private static final int HEADER_BYTES = 2 * Long.BYTES + 4 * Integer.BYTES;

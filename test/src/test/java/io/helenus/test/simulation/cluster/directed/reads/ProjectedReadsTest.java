@@ -159,27 +159,28 @@ final class ProjectedReadsTest {
     @ParameterizedTest
     @ValueSource(ints = {MessagingVersion.V8, MessagingVersion.CURRENT})
     void filtersAndLimitsOfReplicasHideNoNewerData(int version, Script script) {
-        script.version = node -> node.equals(script.node(2)) ? version : MessagingVersion.CURRENT;
+        script.version = node -> node.equals(script.node(0)) ? version : MessagingVersion.CURRENT;
         start(script);
         run("CREATE TABLE f (k int, c int, v int, b blob, PRIMARY KEY (k, c))");
-        run(
-                "UPDATE f SET v = 0, b = ? WHERE k = 1 AND c IN ?",
-                value(1),
-                List.copyOf(elements(0, 100)));
+        for (int c = 0; c < 100; c++) {
+            run("UPDATE f SET v = 0, b = ? WHERE k = 1 AND c = ?", value(1), c);
+        }
         run("UPDATE f SET v = 1 WHERE k = 1 AND c = 80");
         String filter = "SELECT c, b FROM f WHERE v = 1 ALLOW FILTERING";
         String first = "SELECT c FROM f PER PARTITION LIMIT 1";
-        assertThat(run(first)).hasToString("[[0]]");
+        assertThat(script.execute(script.node(1), ALL, first)).hasToString("[[0]]");
         assertThat(largestResponse < SMALL_RESPONSE_BYTES).isEqualTo(version > MessagingVersion.V8);
-        assertThat(run(filter)).containsExactly(List.of(80, value(1)));
-        assertThat(largestResponse < 40 * VALUE_BYTES).isEqualTo(version > MessagingVersion.V8);
+        assertThat(script.execute(script.node(1), ALL, filter))
+                .containsExactly(List.of(80, value(1)));
+        assertThat(requests < 50).isEqualTo(version > MessagingVersion.V8);
 
         script.writeOnlyTo(script.node(0), "UPDATE f SET v = 2 WHERE k = 1 AND c = 80");
         script.writeOnlyTo(script.node(1), "UPDATE f SET v = 1 WHERE k = 1 AND c = 90");
-        assertThat(run(filter)).containsExactly(List.of(90, value(1)));
+        assertThat(script.execute(script.node(1), ALL, filter))
+                .containsExactly(List.of(90, value(1)));
         script.writeOnlyTo(script.node(0), "DELETE FROM f WHERE k = 1 AND c = 0");
         script.writeOnlyTo(script.node(1), "DELETE FROM f WHERE k = 1 AND c > 0 AND c < 3");
-        assertThat(run(first)).hasToString("[[3]]");
+        assertThat(script.execute(script.node(1), ALL, first)).hasToString("[[3]]");
     }
 
     private static ByteBuffer value(int number) {

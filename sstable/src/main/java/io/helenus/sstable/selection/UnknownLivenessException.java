@@ -1,4 +1,4 @@
-package io.helenus.engine.storage.selection;
+package io.helenus.sstable.selection;
 
 /// A reversed [ElementSkipCursor] has skipped elements that may decide whether their row exists. The caller repeats
 /// the read without skipping. This is expected control flow, so it has no stack trace.

@@ -1,4 +1,4 @@
-package io.helenus.engine.storage.selection;
+package io.helenus.sstable.selection;
 
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.ElementView;

@@ -11,6 +11,6 @@
 /// A row exists while any of its cells is live, selected or not. The seeking cursors therefore emit the cells that prove a row
 /// live before they rely on them, and a reader of their output reaches the same conclusion.
 @NullMarked
-package io.helenus.engine.storage.selection;
+package io.helenus.sstable.selection;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package io.helenus.engine.storage.selection;
+package io.helenus.sstable.selection;
 
 /// A condition on one simple cell that needs no knowledge of its type. It may accept more than the statement does. Immutable.
 ///
