@@ -14,6 +14,10 @@ final class IndexScanCosts {
 
     private static final int GROWTH = 4;
 
+    // Generous sizes in a response.
+    private static final int POSITION_BYTES = 96;
+    private static final int SECTION_BYTES = 16;
+
     /// Some positions are stale, or fail a condition that has no index.
     private static final int SPARE_POSITIONS = 2;
 
@@ -65,6 +69,15 @@ final class IndexScanCosts {
                         && IndexReads.rowsPerPartition(command.table().store().tracker().view())
                                 >= LARGE_PARTITION_ROWS;
         return isLarge ? Math.min(command.rowsMax(), POSITIONS_FIRST) : command.rowsMax();
+    }
+
+    /// The size limit of the first response with positions. The limit on positions applies to each ring segment, so only
+    /// this one keeps a small page from searching all segments.
+    static int firstBytesMax(ReadCommand command, int sections, int positionsMax) {
+        int searches = command.searches().size();
+        return positionsMax < POSITIONS_FIRST && searches > 0 && sections > searches
+                ? searches * positionsMax * POSITION_BYTES + sections * SECTION_BYTES
+                : Integer.MAX_VALUE;
     }
 
     /// The limit of each search in the next request for positions.

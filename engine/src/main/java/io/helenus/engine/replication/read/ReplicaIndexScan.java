@@ -74,6 +74,7 @@ final class ReplicaIndexScan extends ForwardingCursor {
     // What has been requested ahead.
     private final RangeReadAhead ahead;
     private final int firstAhead;
+    private boolean hasRegrouped;
     private final Deque<GroupedReads.Sent> placesAhead = new ArrayDeque<>(); // by segment
     private List<IndexSearch> searchesAhead = List.of(); // in the order of its sections
     private final Deque<GroupedReads.Sent> rowsAhead = new ArrayDeque<>();
@@ -385,6 +386,13 @@ final class ReplicaIndexScan extends ForwardingCursor {
             searchAhead();
         }
         GroupedReads.Sent sent = placesAhead.removeFirst();
+        if (sent.firstSection() > 0 && sent.sections() == 0 && !hasRegrouped) {
+            // The first responses may be small; the segments after them are again requested
+            // together.
+            hasRegrouped = true;
+            placesAhead.clear();
+            return namedAhead(whole);
+        }
         Named named =
                 new Named(sent.response().get().answers(), sent.firstSection(), searchesAhead);
         if (sent.firstSection() == 0) {

@@ -254,8 +254,15 @@ final class ReplicaReads implements ReplicaIndexScan.Rounds {
     @Override
     public Supplier<ReadRound.Result> places(
             ReplicaSet replicas, List<KeyRange> searched, int positionsMax) {
+        int bytes =
+                rounds == 0
+                        ? Math.min(
+                                bytesMax,
+                                IndexScanCosts.firstBytesMax(
+                                        command, searched.size(), positionsMax))
+                        : bytesMax;
         ReadRequest request =
-                new ReadRequest(command.table().id(), positionsMax, bytesMax, grace, searched);
+                new ReadRequest(command.table().id(), positionsMax, bytes, grace, searched);
         ReadRound round = round(replicas, request);
         round.begin();
         return () -> {
