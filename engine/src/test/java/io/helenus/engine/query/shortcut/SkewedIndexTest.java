@@ -21,10 +21,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Index queries return the right rows when they switch between lookups and scans, also from disagreeing replicas.
-@Tag("ci")
+@Tag("extended")
 final class SkewedIndexTest {
     @Test
-    @Tag("extended")
     void oneNode(@TempDir Path directory) throws IOException {
         try (EmbeddedCluster node = EmbeddedCluster.single(directory)) {
             run(node, Layout.SINGLE_NODE);
