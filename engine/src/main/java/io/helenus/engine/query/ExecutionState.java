@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 public final class ExecutionState {
     /// Work of an attempt on an event loop that the next attempt may continue. It pins nothing, and can be dropped.
     public interface Progress {
-        /// The memory that it holds and that the request has not counted yet.
+        /// The memory that it holds.
         int heldBytes();
     }
 

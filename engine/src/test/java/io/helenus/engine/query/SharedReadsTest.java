@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Which reads share an execution, on one node. Aggregates and filters always leave the event loop.
+/// Which reads share an execution, on one node. Aggregates and filters leave the event loop until they have proved small.
 final class SharedReadsTest {
     private static final String SUM = "SELECT sum(v) FROM ks.t WHERE k = 1";
     private static final String FILTERED =
@@ -192,6 +192,9 @@ final class SharedReadsTest {
 
     @Test
     void aFollowerPagesOnWithTheSharedPagingState() {
+        for (int c = -300; c < 0; c++) { // keeps the first page too large for an event loop
+            node.session().execute("INSERT INTO ks.t (k, c, v) VALUES (1, ?, 0)", c);
+        }
         Consumer<Request> paged = request -> request.pageSize = 1;
         Group first = group(FILTERED, paged);
         assertThat(first.leader().finish()).containsExactly(": 1");

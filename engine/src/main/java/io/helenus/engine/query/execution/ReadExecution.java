@@ -53,7 +53,7 @@ public final class ReadExecution {
     private record Responses(AsyncRead read) implements ExecutionState.Progress {
         @Override
         public int heldBytes() {
-            return 0; // counted since the requests were sent
+            return read.heldBytes();
         }
     }
 

@@ -48,7 +48,7 @@ public final class AsyncRead implements ResponseWaiter {
         wake();
     }
 
-    /// The memory that the read holds while it waits for the other replicas.
+    /// The size of the responses that have arrived.
     public int heldBytes() {
         return (int) Math.min(rows.earlyBytes(), Integer.MAX_VALUE / 2);
     }

@@ -100,11 +100,11 @@ public final class ReplicaReadMerger implements RowAccess {
         return this;
     }
 
-    /// The size of the responses that [#askForAll] has received so far, which are usually this node's own.
+    /// The size of the responses that [#askForAll] has received so far.
     long earlyBytes() {
         long bytes = 0;
-        for (int i = 0; early != null && i < early.rounds().size(); i++) {
-            bytes += early.rounds().get(i).responseBytes();
+        for (int i = 0; firstRequests != null && i < firstRequests.rounds().size(); i++) {
+            bytes += firstRequests.rounds().get(i).responseBytes();
         }
         return bytes;
     }

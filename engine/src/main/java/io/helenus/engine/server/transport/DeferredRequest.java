@@ -83,6 +83,7 @@ final class DeferredRequest implements RequestHandler.Completion, Recipient, Mea
     private volatile @Nullable RequestAccount
             account; // from its run on a reader thread to its outcome
     private long taken; // of the client's share, for the answer that is being made
+    private int progressBytes; // see ResultMemory.keepProgress
     private long needed; // before it is made again
     private boolean patient; // pages would not help it
     private byte[] body = NOTHING;
@@ -337,10 +338,11 @@ final class DeferredRequest implements RequestHandler.Completion, Recipient, Mea
         }
     }
 
-    /// Asks others anew, and waits there.
+    /// Continues or restarts the read on a reader thread.
     private void runOnReader(Request again) {
         again.asked = null;
         again.startOver();
+        progressBytes = loop.shared.results.keepProgress(again);
         waits().switchTo(Delay.QUEUE);
         loop.submit(this);
     }
@@ -498,6 +500,7 @@ final class DeferredRequest implements RequestHandler.Completion, Recipient, Mea
             return false; // a second outcome is a mistake of its sender; the first one stands
         }
         closeAccount();
+        loop.shared.results.releaseProgress(progressBytes);
         leaveSharedRead(failure);
         body = bytes;
         bodyLength = length;

@@ -1,10 +1,13 @@
 package io.helenus.engine.server.transport;
 
 import io.helenus.engine.error.CqlException;
+import io.helenus.engine.query.ExecutionState;
 import io.helenus.engine.query.Recipient;
+import io.helenus.engine.query.Request;
 import io.helenus.engine.util.budget.ByteBudget;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicLong;
 
 /// Bounds the memory of one server's results, from when they are built until they are written to a socket. It counts
 /// those that grow beyond [io.helenus.engine.query.Recipient#FREE_BYTES], those that another thread is passing to a
@@ -32,6 +35,7 @@ final class ResultMemory {
 
     private final long bytesMax;
     private final ByteBudget bytes;
+    private final AtomicLong progressBytes = new AtomicLong();
     private final Queue<DeferredRequest> waiting = new ConcurrentLinkedQueue<>();
 
     /// Those that know how much they need; in order.
@@ -79,6 +83,26 @@ final class ResultMemory {
     boolean tryAdd(long client, long more) {
         long own = client + more;
         return own <= clientBytesMax() && bytes.tryTake(more, totalMax(own));
+    }
+
+    /// Lets a read take its replicas' responses to a reader thread, or drops them so that it restarts there. They have a
+    /// limit of their own, because a read that holds them may wait for result memory.
+    ///
+    /// @return the bytes for [#releaseProgress]
+    int keepProgress(Request request) {
+        int held = ExecutionState.progressBytes(request);
+        if (held == 0 || progressBytes.addAndGet(held) <= bytesMax / 2) {
+            return held;
+        }
+        releaseProgress(held);
+        var _ = ExecutionState.takeProgress(request);
+        return 0;
+    }
+
+    void releaseProgress(int held) {
+        if (held > 0) {
+            progressBytes.addAndGet(-held);
+        }
     }
 
     /// At how many bytes a page ends that is made now.

@@ -23,6 +23,9 @@ final class SharedReadTransportTest {
     private static final int ROUNDS_MIN = 50;
     private static final Query READ = new Query("SELECT max(v) FROM ks.t WHERE k = 1");
 
+    /// More than an event loop reads, because a read that completes there is never shared.
+    private static final int ROWS = 600;
+
     /// In each round one client sends the same reads and disconnects, so it may leave groups without their leaders.
     @Test
     void everyReadIsAnsweredAndSeesTheLastWrite(@TempDir Path directory) throws IOException {
@@ -37,11 +40,14 @@ final class SharedReadTransportTest {
             node.session()
                     .execute(
                             "CREATE KEYSPACE ks WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 1}");
-            node.session().execute("CREATE TABLE ks.t (k int PRIMARY KEY, v int)");
+            node.session().execute("CREATE TABLE ks.t (k int, c int, v int, PRIMARY KEY (k, c))");
+            for (int c = 0; c < ROWS; c++) {
+                node.session().execute("INSERT INTO ks.t (k, c) VALUES (1, ?)", c);
+            }
             InetSocketAddress address = node.nativeAddress().orElseThrow();
             try (TestClient reader = TestClient.ready(address, 4)) {
                 for (int round = 0; round < ROUNDS_MIN || sharedReads(node) == 0; round++) {
-                    node.session().execute("UPDATE ks.t SET v = ? WHERE k = 1", round);
+                    node.session().execute("UPDATE ks.t SET v = ? WHERE k = 1 AND c = 0", round);
                     try (TestClient leaving = TestClient.ready(address, 4)) {
                         sendBurst(leaving);
                         sendBurst(reader);
