@@ -11,6 +11,7 @@ import io.helenus.engine.query.cluster.Layout;
 import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.util.shortcut.Shortcut;
+import io.helenus.testing.Effort;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -28,7 +29,7 @@ import java.util.stream.Stream;
 /// too, although it repairs the replicas.
 final class EquivalenceRun {
     private static final String KEYSPACE = "shortcuts";
-    private static final int STEPS = 24;
+    private static final int STEPS = Math.max(10, Effort.tries(24));
     private static final int REPLICAS = 3;
     private static final int PAGES_MAX = 12;
     private static final int LOGGED_CHARS = 260;

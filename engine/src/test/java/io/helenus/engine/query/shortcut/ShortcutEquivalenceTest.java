@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Random queries return the same rows with each shortcut on and off. `-Dhelenus.shortcuts.seed=7` chooses the first
 /// seed, `-Dhelenus.shortcuts.runs=100` their number, and `-Dhelenus.shortcuts.trace=true` prints the writes of a failed run.
+/// `-Dhelenus.ci=true` makes each run longer.
 @Tag("ci")
 final class ShortcutEquivalenceTest {
     private static final String SEED = "helenus.shortcuts.seed";
