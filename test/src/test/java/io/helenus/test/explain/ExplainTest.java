@@ -229,6 +229,7 @@ final class ExplainTest {
                 .asString()
                 .contains("TOO_MANY_TOMBSTONES");
         assertThat(plan.total().getLong("tombstones")).isEqualTo(151);
+        assertThat(plan.total().getLong("allocated")).isPositive();
     }
 
     @Test

@@ -15,7 +15,7 @@ public final class RequestThreads implements Executor {
     private static final int RUNNING_MAX = 8_192;
 
     /// Further [MeasuredTask]s run like other requests.
-    private static final int MEASURED_MAX = 2;
+    private static final int MEASURED_MAX = 16;
 
     private final Executor readers;
     private final RequestBudget budget;

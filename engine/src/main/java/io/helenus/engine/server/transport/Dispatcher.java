@@ -49,6 +49,7 @@ final class Dispatcher {
 
     private static final String[] LOOP_STATEMENTS = {
         "SELECT",
+        "EXPLAIN", // its first attempt chooses the thread for the second
         "INSERT",
         "UPDATE",
         "DELETE",
