@@ -13,7 +13,7 @@ import io.helenus.engine.query.select.SelectPlan;
 import io.helenus.engine.query.selector.FetchedColumns;
 import io.helenus.engine.replication.read.ReadExecutor;
 import io.helenus.engine.replication.read.ReadProfile;
-import io.helenus.engine.storage.read.WorkCounts;
+import io.helenus.engine.replication.replica.protocol.WorkCounts;
 import io.helenus.engine.util.budget.Charge;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.ReadTally;

@@ -5,7 +5,7 @@ import io.helenus.engine.replication.replica.protocol.KeyRange;
 import io.helenus.engine.replication.replica.protocol.ReadRequest;
 import io.helenus.engine.replication.replica.protocol.ReadResponse;
 import io.helenus.engine.replication.replica.protocol.SSTableTrailer;
-import io.helenus.engine.storage.read.WorkCounts;
+import io.helenus.engine.replication.replica.protocol.WorkCounts;
 import io.helenus.sstable.model.ReadTally;
 import io.helenus.sstable.model.RowCursor;
 import java.util.Comparator;

@@ -16,7 +16,6 @@
 /// | `DroppedContent`  | purges the cells of dropped columns from new SSTables             |
 /// | `ScanMemory`      | the memory budget of scans                                        |
 /// | `NodeReadWork`    | sums the `ReadWork` of all threads                                |
-/// | `WorkCounts`      | the work of one read, for `EXPLAIN ANALYZE`                       |
 @NullMarked
 package io.helenus.engine.storage.read;
 

@@ -1,6 +1,5 @@
 package io.helenus.engine.replication.replica.protocol;
 
-import io.helenus.engine.storage.read.WorkCounts;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.Collection;
 import java.util.HashSet;

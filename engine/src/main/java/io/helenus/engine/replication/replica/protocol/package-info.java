@@ -10,6 +10,7 @@
 /// | `ReadResponseWriter` | encodes the output of the replica's cursors |
 /// | `ReadResponse`, `ReadResponseCursor` | decode it on the coordinator |
 /// | `SSTableTrailer` | the SSTables that a replica read, for `EXPLAIN ANALYZE` (format in the class) |
+/// | `WorkCounts` | the entries, cursors and allocated bytes in that trailer |
 /// | `ReadResponseDigest` | the digest of a response, for anti-entropy repair and streaming |
 /// | `GracePeriod`, `ReversePurge` | omit tombstones older than `gc_grace_seconds` |
 /// | `ReplicaFailedException`, `RequestDroppedException` | a replica failed a request, or dropped it under load |

@@ -3,7 +3,6 @@ package io.helenus.engine.replication.replica.protocol;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.helenus.engine.storage.read.WorkCounts;
 import io.helenus.sstable.model.ByteWriter;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;

@@ -1,6 +1,7 @@
-package io.helenus.engine.storage.read;
+package io.helenus.engine.replication.replica.protocol;
 
 import com.sun.management.ThreadMXBean;
+import io.helenus.engine.storage.read.ReadWork;
 import java.lang.management.ManagementFactory;
 
 /// A reading of a thread's [ReadWork] and heap allocation, or the difference of two, for `EXPLAIN ANALYZE`. Each count
