@@ -2,7 +2,9 @@ package io.helenus.sstable.selection;
 
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.CellView;
+import io.helenus.sstable.model.EntryHash;
 import io.helenus.sstable.model.ForwardingCursor;
+import io.helenus.sstable.model.PurgeRules;
 import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowKeys;
 import io.helenus.sstable.model.RowView;
@@ -21,10 +23,15 @@ public final class CellFilterCursor extends ForwardingCursor {
     private final CellFilter filter;
     private final long omittedBytesMax;
     private final RowView row = new RowView();
+    private final PurgeRules purging;
     private long omittedBytes;
+    private long digest;
 
     /// @param omittedBytesMax after which it keeps all rows
-    public CellFilterCursor(RowCursor merged, CellFilter filter, long omittedBytesMax) {
+    /// @param purging says which dead cells the [#digest] ignores
+    public CellFilterCursor(
+            RowCursor merged, CellFilter filter, long omittedBytesMax, PurgeRules purging) {
+        this.purging = purging;
         delegate = merged;
         this.filter = filter;
         this.omittedBytesMax = omittedBytesMax;
@@ -32,6 +39,12 @@ public final class CellFilterCursor extends ForwardingCursor {
 
     public long omittedBytes() {
         return omittedBytes;
+    }
+
+    /// Covers the keys and timestamps of the rejected cells. Replicas that reject different versions need read repair, or a
+    /// later quorum could return the row by a version between the two.
+    public long digest() {
+        return digest;
     }
 
     @Override
@@ -53,19 +66,28 @@ public final class CellFilterCursor extends ForwardingCursor {
         if (key[offset + keyLength - 1] != RowKeys.ROW_END
                 || row.hasDeletion()
                 || isSample(key, offset, keyLength)
-                || isAccepted()) {
+                || isAccepted(key, offset, keyLength)) {
             return false;
         }
         omittedBytes += keyLength + valueLength;
         return true;
     }
 
-    private boolean isAccepted() {
+    /// Adds a rejected cell to the digest.
+    private boolean isAccepted(byte[] key, int offset, int keyLength) {
         CellView cell = row.cell();
         while (row.nextCell()) {
             if (cell.columnId() == filter.columnId()) {
-                return !cell.isTombstone()
-                        && filter.accepts(row.array(), cell.valueOffset(), cell.valueLength());
+                if (!cell.isTombstone()
+                        && filter.accepts(row.array(), cell.valueOffset(), cell.valueLength())) {
+                    return true;
+                }
+                if (cell.isLive(purging.nowSeconds())
+                        || !purging.mayPurge(
+                                cell.timestamp(), cell.time() - cell.ttl(), key, offset)) {
+                    digest += EntryHash.ofBytes(cell.timestamp(), key, offset, keyLength);
+                }
+                break;
             }
         }
         return false;

@@ -88,6 +88,8 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
     private final Map<ReplicaNode, RuntimeException> failures = new LinkedHashMap<>();
     private int open;
     private boolean hasOmissions;
+    private @Nullable Long filterDigest;
+    private boolean differInFilteredRows;
     private boolean awaitsEachQuorum;
     private @Nullable ReadProfile profile;
     private SpeculativeRetryTimer.@Nullable Watch watch;
@@ -416,15 +418,23 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
             if (sample != null) {
                 sample.completed();
             }
+            int trailerAt = length - 1 - (request.isFiltered() ? Long.BYTES : 0);
             if (request.unneeded() == null) {
                 receiveRows(array, length);
-            } else if (length == 0) {
-                fail(index, new ReplicaFormatException("Response to a projected read is empty"));
+            } else if (trailerAt < 0) {
+                fail(
+                        index,
+                        new ReplicaFormatException("Response to a projected read is too short"));
             } else {
                 synchronized (ReadRound.this) {
                     hasOmissions |= array[length - 1] != 0;
+                    if (request.isFiltered()) {
+                        long digest = ByteWriter.getLong(array, trailerAt);
+                        differInFilteredRows |= filterDigest != null && filterDigest != digest;
+                        filterDigest = digest;
+                    }
                 }
-                receiveRows(array, length - 1);
+                receiveRows(array, trailerAt);
             }
         }
 
@@ -530,6 +540,11 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
     /// Whether a response lacks content of unneeded columns. After [#result].
     synchronized boolean hasOmissions() {
         return hasOmissions;
+    }
+
+    /// Whether replicas have omitted different versions of the rows that a filter rejects. After [#result].
+    synchronized boolean differInFilteredRows() {
+        return differInFilteredRows;
     }
 
     synchronized long responseBytes() {

@@ -215,7 +215,8 @@ final class ReplicaReads implements ReplicaIndexScan.Rounds {
             return result;
         }
         List<ReplicaDiff.Missing> missing = differences(result);
-        if (missing.isEmpty()) {
+        boolean differUnseen = hasOmissions && round.differInFilteredRows();
+        if (missing.isEmpty() && !differUnseen) {
             haveAgreed = comparison == null || !comparison.differs();
             return result;
         }
@@ -224,7 +225,7 @@ final class ReplicaReads implements ReplicaIndexScan.Rounds {
         // purged another part.
         ReadRound.Result agreed =
                 comparison != null && mayLackTombstones ? comparison.beforeLastSpan() : null;
-        if (agreed != null && differences(agreed).isEmpty()) {
+        if (agreed != null && !differUnseen && differences(agreed).isEmpty()) {
             return agreed;
         }
         if (hasOmissions || mayLackTombstones) {

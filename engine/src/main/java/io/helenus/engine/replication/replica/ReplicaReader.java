@@ -236,6 +236,9 @@ public final class ReplicaReader {
         if (generations != null) {
             SSTableTrailer.append(generations, work, out);
         }
+        if (question.isFiltered()) {
+            out.writeLong(projection.filterDigest());
+        }
         if (question.unneeded() != null) {
             out.writeByte(projection.hasOmissions() ? 1 : 0);
         }

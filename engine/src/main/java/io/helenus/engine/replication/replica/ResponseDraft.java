@@ -71,7 +71,10 @@ final class ResponseDraft {
     /// Keeps as much as another view can continue, after a cursor of the current section has thrown.
     void suspend(ReadView view, ReadResponseWriter writer) {
         KeyRange range = request.ranges().get(section);
-        if (!view.context().uses(Shortcut.RESUME_READS) || !isInOnePartition(range)) {
+        // The digest of a filter would count the rows after the last written one twice.
+        if (!view.context().uses(Shortcut.RESUME_READS)
+                || request.isFiltered()
+                || !isInOnePartition(range)) {
             return;
         }
         RowSelection selection = request.selection();
@@ -100,6 +103,7 @@ final class ResponseDraft {
     /// Begins an attempt, which starts again unless a suspended one has seen the same data.
     void begin(ReadView view) {
         if (version == null || !version.pinIfUnchanged(view)) {
+            projection.restartFilter();
             out.clear();
             section = 0;
             sectionAt = 0;

@@ -1,5 +1,6 @@
 package io.helenus.engine.replication.replica;
 
+import io.helenus.engine.replication.replica.protocol.GracePeriod;
 import io.helenus.engine.replication.replica.protocol.KeyRange;
 import io.helenus.engine.replication.replica.protocol.ReadRequest;
 import io.helenus.sstable.model.Projection;
@@ -24,6 +25,8 @@ final class ResponseProjection {
     private final @Nullable Projection smallValues; // in a bulk read, applied after the merge
     private @Nullable CellFilterCursor filtered;
     private long filteredBytes; // of earlier ranges
+    private long filterDigest; // likewise
+    private final GracePeriod grace;
     private final @Nullable RowSelection selection;
     private final long nowSeconds;
     private @Nullable ElementSkipCursor elements;
@@ -34,7 +37,8 @@ final class ResponseProjection {
     ResponseProjection(ReadRequest request) {
         BitSet unneeded = request.unneeded();
         values = unneeded == null || unneeded.isEmpty() ? null : new Projection(unneeded);
-        nowSeconds = request.grace().nowSeconds();
+        grace = request.grace();
+        nowSeconds = grace.nowSeconds();
         // The response has tombstones for the cells that have expired by the request's time.
         RowSelection selected = request.selection();
         selection = selected == null ? null : selected.notBefore(nowSeconds);
@@ -64,7 +68,8 @@ final class ResponseProjection {
         CellFilter filter = selection == null ? null : selection.filter();
         if (filter != null) {
             filteredBytes = filteredBytes();
-            filtered = new CellFilterCursor(cursor, filter, OMITTED_BYTES_MAX);
+            filterDigest = filterDigest();
+            filtered = new CellFilterCursor(cursor, filter, OMITTED_BYTES_MAX, grace);
             cursor = filtered;
         }
         if (smallValues != null) {
@@ -98,6 +103,17 @@ final class ResponseProjection {
 
     private long filteredBytes() {
         return filteredBytes + (filtered == null ? 0 : filtered.omittedBytes());
+    }
+
+    long filterDigest() {
+        return filterDigest + (filtered == null ? 0 : filtered.digest());
+    }
+
+    /// Forgets the rows that an abandoned attempt has filtered.
+    void restartFilter() {
+        filtered = null;
+        filteredBytes = 0;
+        filterDigest = 0;
     }
 
     boolean hasOmissions() {

@@ -106,6 +106,11 @@ public record ReadRequest(
                 table, rowsMax, bytesMax, grace, ranges, profiled, columns, selected, gaps);
     }
 
+    /// Whether replicas omit the rows that a condition rejects.
+    public boolean isFiltered() {
+        return selection != null && selection.filter() != null;
+    }
+
     /// @param allowed null to get all tombstones
     public ReadRequest withGaps(@Nullable TombstoneGaps allowed) {
         return new ReadRequest(

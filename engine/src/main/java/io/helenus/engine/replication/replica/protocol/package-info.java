@@ -45,7 +45,8 @@
 /// those elements, so a reversed read never splits a row.
 ///
 /// The response to a projected request ends with one more byte, after the sections and any `SSTableTrailer`: 1 if the
-/// replica has omitted something ([io.helenus.sstable.model.Projection]), else 0.
+/// replica has omitted something ([io.helenus.sstable.model.Projection]), else 0. If the request has a filter, an i64
+/// precedes that byte: [io.helenus.sstable.selection.CellFilterCursor#digest].
 ///
 /// | digest field | type | meaning |
 /// |---|---|---|

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.helenus.engine.cluster.messaging.MessagingVersion;
 import io.helenus.engine.cluster.messaging.Verb;
+import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.test.simulation.cluster.directed.Directed;
 import io.helenus.test.simulation.cluster.directed.Script;
 import java.nio.ByteBuffer;
@@ -173,6 +174,16 @@ final class ProjectedReadsTest {
         assertThat(script.execute(script.node(1), ALL, filter))
                 .containsExactly(List.of(80, value(1)));
         assertThat(requests < 50).isEqualTo(version > MessagingVersion.V8);
+
+        script.writeOnlyTo(script.node(0), "UPDATE f SET v = 3 WHERE k = 1 AND c = 70");
+        assertThat(run(filter)).hasSize(1);
+        assertThat(
+                        script.value(
+                                script.node(1),
+                                ConsistencyLevel.ONE,
+                                "SELECT v FROM f WHERE k = 1 AND c = 70"))
+                .as("a row that every replica rejects is repaired too")
+                .isEqualTo(3);
 
         script.writeOnlyTo(script.node(0), "UPDATE f SET v = 2 WHERE k = 1 AND c = 80");
         script.writeOnlyTo(script.node(1), "UPDATE f SET v = 1 WHERE k = 1 AND c = 90");
