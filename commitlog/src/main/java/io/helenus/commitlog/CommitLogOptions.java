@@ -17,7 +17,7 @@ import java.util.Objects;
 /// @param groupWindow the shortest time between the starts of two fsyncs that writes wait for, in modes `PERIODIC` and
 ///     `GROUP`
 /// @param totalBytesMax above this, the listener is asked for flushes of the oldest dirty tables
-/// @param pooledSegmentsMax how many unneeded segment files are kept for reuse
+/// @param pooledSegmentsMax how many unneeded segment files are kept for reuse, unless the log grows fast
 /// @param startAfter a position that new records must come after, for instance the highest flushed position of any
 ///     table; [LogPosition#ZERO] if the directory alone decides
 public record CommitLogOptions(

@@ -5,14 +5,13 @@ import io.helenus.commitlog.files.LogFiles;
 import io.helenus.commitlog.files.SegmentFormat;
 import io.helenus.commitlog.files.SegmentKeys;
 import io.helenus.commitlog.files.SegmentList;
+import io.helenus.commitlog.files.SegmentPool;
 import io.helenus.commitlog.memory.SegmentMemory;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -69,7 +68,7 @@ final class Preparer implements LogAgent {
     private volatile Runnable waker = () -> {};
 
     // Guarded by the monitor.
-    private final Deque<Path> pool = new ArrayDeque<>();
+    private final SegmentPool pool;
     private final List<RoomWaiter> waiters = new ArrayList<>();
     private long lastId;
     private long retryAtNanos;
@@ -87,6 +86,7 @@ final class Preparer implements LogAgent {
         this.environment = environment;
         files = environment.files();
         listed = new SegmentList(files, options.directory());
+        pool = new SegmentPool(files, options.segmentBytes(), options.pooledSegmentsMax());
         isKindNew = options.segmentKind() != options.firstSegmentKind();
     }
 
@@ -210,6 +210,7 @@ final class Preparer implements LogAgent {
             active.startWriteback();
         }
         more |= retire(null, RELEASED_BYTES_PER_STEP);
+        long shrinkNanos = pool.shrink(nowNanos);
         tellOverCapacity();
         tellWaiters();
         if (log().failure() != null) {
@@ -221,7 +222,7 @@ final class Preparer implements LogAgent {
         if (more || active != null && !log().setPrepareAt(active, nextCallAt(active))) {
             return 0;
         }
-        return archiveFailed ? RETRY_NANOS : UNTIL_WOKEN;
+        return Math.min(shrinkNanos, archiveFailed ? RETRY_NANOS : UNTIL_WOKEN);
     }
 
     /// Tried again, as everything that is prepared is.
@@ -347,7 +348,7 @@ final class Preparer implements LogAgent {
         Path temporary = SegmentName.of(options.directory(), id, SegmentName.TEMPORARY);
         Path path = SegmentName.of(options.directory(), id, SegmentName.LOG);
         int bytes = options.segmentBytes();
-        Path recycled = pool.poll();
+        Path recycled = pool.take(environment.nanoClock().getAsLong());
         if (recycled != null) {
             files.move(recycled, temporary);
             // Before the header changes, the old name must be gone for good: a crash must not bring
@@ -478,9 +479,7 @@ final class Preparer implements LogAgent {
             environment.listener().onUnknownRecords(kept);
             return;
         }
-        if (pool.size() < options.pooledSegmentsMax()
-                && segment.capacity == options.segmentBytes()
-                && segment.recyclable) {
+        if (pool.wantsMore() && segment.capacity == options.segmentBytes() && segment.recyclable) {
             Path recycled = SegmentName.of(directory, segment.id, SegmentName.RECYCLE);
             files.move(segment.path, recycled);
             pool.add(recycled);
@@ -490,7 +489,7 @@ final class Preparer implements LogAgent {
     }
 
     private void putIntoPool(Path file, long bytes) throws IOException {
-        if (pool.size() < options.pooledSegmentsMax()
+        if (pool.wantsMore()
                 && bytes == options.segmentBytes()
                 && SegmentHeader.isRecyclable(files, file)) {
             pool.add(file);
