@@ -305,6 +305,7 @@ public final class ReadView implements AutoCloseable {
         chargeCursors(count);
         walk.onLargeEntry(onLargeRow);
         walk.open(sources, count, reversed).include(files);
+        walk.confineToPartition(files.partitionBytes());
         // Repair compares the deletion times that a seek may miss.
         if (job == null && context.uses(Shortcut.SKIP_SHADOWED)) {
             walk.seekPastShadowed(shadowedRuns);

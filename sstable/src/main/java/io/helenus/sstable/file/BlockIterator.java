@@ -289,7 +289,7 @@ final class BlockIterator {
         if (keyLength > key.length) {
             growKey();
         }
-        System.arraycopy(view.bytes, at, key, shared, keyLength - shared);
+        ByteWriter.copyToEnd(view.bytes, at, key, shared, keyLength - shared);
         lastKeyLength = keyLength;
         nextAt = valueOffset + valueLength;
     }
@@ -493,7 +493,7 @@ final class BlockIterator {
             int at = checkedHead(itemAt);
             ensureWindow(keysEnd);
             System.arraycopy(windowKeys, lastStart, windowKeys, keysEnd, shared);
-            System.arraycopy(view.bytes, at, windowKeys, keysEnd + shared, keyLength - shared);
+            ByteWriter.copyToEnd(view.bytes, at, windowKeys, keysEnd + shared, keyLength - shared);
             int field = windowCount * WINDOW_FIELDS;
             window[field] = keysEnd;
             window[field + 1] = keyLength;

@@ -148,6 +148,17 @@ public final class ByteWriter {
         return this;
     }
 
+    /// As [System#arraycopy], but faster for a few bytes. It may overwrite up to eight bytes after them.
+    public static void copyToEnd(byte[] from, int offset, byte[] to, int at, int count) {
+        if (count <= Long.BYTES
+                && offset <= from.length - Long.BYTES
+                && at <= to.length - Long.BYTES) {
+            LONG.set(to, at, getLong(from, offset));
+        } else {
+            System.arraycopy(from, offset, to, at, count);
+        }
+    }
+
     /// LEB128 of an unsigned value.
     public ByteWriter writeVarint(long value) {
         ensure(10);

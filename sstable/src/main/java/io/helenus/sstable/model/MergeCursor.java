@@ -41,8 +41,8 @@ public final class MergeCursor extends AbstractCursor {
     private static final class Source extends CursorItem {
         @Nullable RowCursor cursor;
 
-        /// The first eight bytes of the key, which decide most comparisons of a scan.
-        long token;
+        /// The first eight bytes of the key after the common prefix, which decide most comparisons.
+        long leading;
 
         /// Whether the next source in the queue has the same key.
         boolean isTied;
@@ -76,6 +76,7 @@ public final class MergeCursor extends AbstractCursor {
     private Source[] sources = {};
     private int sourceCount;
     private boolean reversed;
+    private int commonBytes;
 
     /// The sources that are not at their end, in the order of their keys, from `head` to `sourceCount`.
     private Source[] queue = {};
@@ -138,6 +139,7 @@ public final class MergeCursor extends AbstractCursor {
         stepsMax = Long.MAX_VALUE;
         unopened = null;
         shadowedRuns = null;
+        commonBytes = 0;
         spelling.reset();
         return this;
     }
@@ -150,6 +152,13 @@ public final class MergeCursor extends AbstractCursor {
         }
         queue = Arrays.copyOf(queue, count);
         covered = Arrays.copyOf(covered, count);
+    }
+
+    /// Declares that all keys are in one partition. Call it between [#open] and the first step.
+    ///
+    /// @param prefixBytes of their keys before the position; 0 for several partitions
+    public void confineToPartition(int prefixBytes) {
+        commonBytes = prefixBytes;
     }
 
     /// Adds sources. Call it between [#open] and the first step.
@@ -342,10 +351,13 @@ public final class MergeCursor extends AbstractCursor {
         if (source.kind == Kind.END) {
             return false;
         }
-        source.token =
-                source.keyLength >= Long.BYTES
-                        ? ByteWriter.getLong(source.keyArray, source.keyOffset)
-                        : 0;
+        // A shorter remainder is read from the key's end, and padded with zeros.
+        int at = Math.min(commonBytes, source.keyLength - Long.BYTES);
+        source.leading =
+                at < 0
+                        ? 0
+                        : ByteWriter.getLong(source.keyArray, source.keyOffset + at)
+                                << Byte.SIZE * (commonBytes - at);
         return true;
     }
 
@@ -394,7 +406,7 @@ public final class MergeCursor extends AbstractCursor {
 
     /// In the direction of travel.
     private int compare(Source a, Source b) {
-        int order = Long.compareUnsigned(a.token, b.token);
+        int order = Long.compareUnsigned(a.leading, b.leading);
         if (order == 0) {
             order =
                     RowKeys.compare(

@@ -63,6 +63,11 @@ public interface RowCursor extends AutoCloseable {
         item.setValue(valueArray(), valueOffset(), valueLength());
     }
 
+    /// A cursor whose accessors show the current item with fewer indirections. It must not be moved.
+    default RowCursor innermost() {
+        return this;
+    }
+
     /// What [#next] returned last.
     Kind kind();
 

@@ -39,7 +39,7 @@ final class RowCopier {
         try {
             while (count < wanted) {
                 if (cursor.next() != RowCursor.Kind.ROW
-                        || !copyRow(copyPlan, cursor, statics, lengthMax)) {
+                        || !copyRow(copyPlan, cursor.innermost(), statics, lengthMax)) {
                     reader.resumeAtCurrent();
                     break;
                 }

@@ -105,6 +105,11 @@ public final class FileCursors implements MergeCursor.LazySources {
                         && RowKeys.compare(start.array(), 0, last, end.array(), 0, last) == 0);
     }
 
+    /// The length of the partition's prefix; 0 unless the merge is over a slice.
+    public int partitionBytes() {
+        return pending.prefix;
+    }
+
     public boolean isReversed() {
         return reversed;
     }

@@ -18,7 +18,9 @@ final class PendingFiles {
 
     final ByteWriter end = new ByteWriter();
 
-    private int prefix;
+    /// The bytes of both before their positions; 0 without a slice.
+    int prefix;
+
     private boolean reversed;
     private boolean isClustered;
     private boolean isLazy;
@@ -155,6 +157,7 @@ final class PendingFiles {
 
     void clear() {
         listed.clear();
+        prefix = 0;
         isClustered = false;
         order = null;
         size = 0;

@@ -264,6 +264,11 @@ public final class TombstoneSkipCursor implements RowCursor {
     }
 
     @Override
+    public RowCursor innermost() {
+        return current;
+    }
+
+    @Override
     public Kind kind() {
         return current.kind();
     }
