@@ -6,6 +6,7 @@ import com.datastax.oss.driver.api.core.config.DriverConfigLoader;
 import com.datastax.oss.driver.api.core.cql.BoundStatement;
 import com.datastax.oss.driver.api.core.cql.PreparedStatement;
 import com.datastax.oss.driver.api.core.cql.Row;
+import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.cql.Statement;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntConsumer;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
@@ -50,14 +52,12 @@ final class Server {
         jmxPorts = parts.size() > 3 ? List.of(parts.get(3).split(",")) : List.of();
         flusher = new Flusher(hosts, jmxPorts);
         session = connect(hosts.getFirst());
-        session.execute(
+        define(
                 "CREATE KEYSPACE IF NOT EXISTS shapes WITH replication = "
                         + "{'class': 'NetworkTopologyStrategy', 'datacenter1': %s}"
                                 .formatted(Math.min(3, hosts.size())));
-        session.execute(
-                "CREATE TYPE IF NOT EXISTS shapes.address (street text, city text, zip int)");
-        session.execute(
-                "CREATE TABLE IF NOT EXISTS shapes.loaded (name text PRIMARY KEY, size bigint)");
+        define("CREATE TYPE IF NOT EXISTS shapes.address (street text, city text, zip int)");
+        define("CREATE TABLE IF NOT EXISTS shapes.loaded (name text PRIMARY KEY, size bigint)");
     }
 
     private static CqlSession connect(String host) {
@@ -76,6 +76,29 @@ final class Server {
                 .withLocalDatacenter("datacenter1")
                 .withConfigLoader(config)
                 .build();
+    }
+
+    /// The driver's own wait relies on gossip, and can end before every Cassandra node has applied the change.
+    private void define(String statement) {
+        session.execute(statement);
+        SimpleStatement version =
+                SimpleStatement.newInstance("SELECT schema_version FROM system.local");
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
+        while (isCassandra()
+                && session.getMetadata().getNodes().values().stream()
+                                .map(node ->
+                                        session.execute(version.setNode(node))
+                                                .all()
+                                                .getFirst()
+                                                .getUuid(0))
+                                .distinct()
+                                .count()
+                        > 1) {
+            if (System.nanoTime() - deadline > 0) {
+                throw new IllegalStateException("No schema agreement after " + statement);
+            }
+            LockSupport.parkNanos(Duration.ofMillis(50).toNanos());
+        }
     }
 
     boolean isCassandra() {
@@ -115,7 +138,7 @@ final class Server {
         String record = "INSERT INTO shapes.loaded (name, size) VALUES (?,?)";
         session.execute(bind(record, table.name(), -1L));
         Stream.of(("CREATE TABLE IF NOT EXISTS " + table + table.definition()).split(";"))
-                .forEach(session::execute);
+                .forEach(this::define);
         if (loaded != null) {
             truncate(table);
         }
