@@ -26,14 +26,19 @@ public final class FeatureLevel {
     /// Every node supports internode version 8, rollback detection, archive histories, LWTs on registers, and renames.
     public static final int SEVEN = 7;
 
+    /// Every node supports internode version 9, and may store formats that release 1.1 cannot read.
+    public static final int EIGHT = 8;
+
     /// The highest level that this release supports.
-    public static final int CURRENT = SEVEN;
+    public static final int CURRENT = EIGHT;
 
     private FeatureLevel() {}
 
     /// The oldest [MessagingVersion] that a node of a cluster at this level may have.
     public static int messagingVersion(int level) {
-        if (level >= SEVEN) {
+        if (level >= EIGHT) {
+            return MessagingVersion.V9;
+        } else if (level >= SEVEN) {
             return MessagingVersion.V8;
         } else if (level >= SIX) {
             return MessagingVersion.V7;

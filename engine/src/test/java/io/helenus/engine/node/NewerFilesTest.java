@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// Somebody went back to this release after a later one: what that has written is neither guessed at
 /// nor touched.
 class NewerFilesTest {
-    private static final int LATER = 9;
+    private static final int LATER = 99;
     private static final int FOOTER_BYTES = 64;
 
     @TempDir Path directory;
@@ -90,7 +90,7 @@ class NewerFilesTest {
         var _ = Files.write(newer.resolveSibling(temporary), new byte[3]);
         Map<String, String> before = content();
         assertThatThrownBy(this::start)
-                .hasMessage(newer + " is of a newer version 9, this build reads up to " + readable);
+                .hasMessage(newer + " is of a newer version 99, this build reads up to " + readable);
         assertThat(content()).isEqualTo(before);
     }
 
@@ -111,12 +111,12 @@ class NewerFilesTest {
                                 .dataDirectory(directory)
                                 .set("commitlog_ignore_replay_errors", "true")
                                 .start())
-                .hasMessageContaining(path + " is of a newer version 9");
+                .hasMessageContaining(path + " is of a newer version 99");
         assertThat(content()).isEqualTo(before);
     }
 
     @ParameterizedTest
-    @CsvSource({"metadata, 8", "prepared, 1"})
+    @CsvSource({"metadata, 9", "prepared, 1"})
     void metadataOfALaterReleaseEndTheStart(String name, int readable) throws IOException {
         Path path = file("metadata/" + name + "[.]log");
         makeLater(path, 4, 16);
@@ -155,7 +155,7 @@ class NewerFilesTest {
                 assertThat(table.importer().foundInPlace()).containsExactly(beside);
                 assertThatThrownBy(() -> table.importer().run(List.of(source)))
                         .hasMessage(
-                                "%1$s cannot be imported into %2$s: %1$s is of a newer version 9, this build reads up to 3"
+                                "%1$s cannot be imported into %2$s: %1$s is of a newer version 99, this build reads up to 3"
                                         .formatted(source, table.name()));
             }
             assertThat(beside).hasSameBinaryContentAs(path);
@@ -165,7 +165,7 @@ class NewerFilesTest {
                 crc.update(bytes);
                 incoming.append(ByteBuffer.wrap(bytes));
                 assertThatThrownBy(() -> incoming.finish((int) crc.getValue(), table.importer()))
-                        .hasMessageContaining("is of a newer version 9");
+                        .hasMessageContaining("is of a newer version 99");
             }
             assertThat(node.session().execute("SELECT * FROM ks.t").rows()).hasSize(2);
         }

@@ -116,7 +116,7 @@ final class SchemaStoreTest {
             assertThat(store.schema().epoch()).isZero();
         }
         ByteBuffer later = ByteBuffer.wrap(files.content(MetadataLog.NAME).clone());
-        later.putInt(4, 9);
+        later.putInt(4, 99);
         CRC32C crc = new CRC32C();
         crc.update(later.array(), 0, 16);
         later.putInt(16, (int) crc.getValue());
@@ -125,7 +125,7 @@ final class SchemaStoreTest {
         assertThatThrownBy(() -> MetadataFixture.open(future))
                 .isInstanceOf(NewerVersionException.class)
                 .hasMessage(
-                        "memory/metadata.log is of a newer version 9, this build reads up to 8");
+                        "memory/metadata.log is of a newer version 99, this build reads up to 9");
         assertThat(future.content(MetadataLog.NAME)).isEqualTo(later.array());
     }
 
