@@ -48,6 +48,8 @@ import java.util.function.IntConsumer;
 /// | `old ADDRESS TEXT`, `new ADDRESS TEXT` | nothing: it names the release of that node |
 /// | `down TEXT` | every workload has made progress |
 /// | `up TEXT` | every node reaches all others, has coordinated DDL, and every workload has made progress |
+/// | `back TEXT` | every node reaches all others |
+/// | `store TEXT`, `missed ADDRESS`, `stored TEXT` | [StoredFormats] has written its tables, has written hints for a stopped node, has found all rows |
 /// | `rising TEXT` | nothing: the contended workloads hardly pause, so that the feature level rises amid their requests |
 /// | `risen TEXT` | nothing: they pause again, and their further requests must succeed |
 /// | `end TEXT` | the load has stopped, and every node returns all that was acknowledged |
@@ -104,6 +106,7 @@ public final class UpgradeLoad {
         UpgradeLoad load = new UpgradeLoad(session, addresses);
         load.createSchema();
         load.start();
+        StoredFormats formats = new StoredFormats(session, load.nodes);
         BufferedReader steps = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         for (String line = steps.readLine(); line != null; line = steps.readLine()) {
             String[] step = line.split(" ", 2);
@@ -119,6 +122,13 @@ public final class UpgradeLoad {
                     load.changeSchema();
                     load.awaitProgress(ROUNDS_PER_STEP);
                 }
+                case "back" -> {
+                    load.awaitAllUp();
+                    load.coordinators = load.nodes;
+                }
+                case "store" -> formats.write();
+                case "missed" -> formats.writeHints(load.node(step[1]));
+                case "stored" -> formats.verify();
                 case "rising" -> load.isLevelRising = true;
                 case "risen" -> {
                     load.isLevelRising = false;
@@ -128,7 +138,7 @@ public final class UpgradeLoad {
                 case "restore" -> load.verifyRestores();
                 default -> throw new IllegalArgumentException("Unknown step " + line);
             }
-            load.isNodeStarting = step[0].equals("down");
+            load.isNodeStarting = step[0].equals("down") || step[0].equals("missed");
             long slowestMillis = Duration.ofNanos(load.slowestNanos.getAndSet(0)).toMillis();
             System.out.printf("%s; slowest round %d ms; rounds %s%n", step[1], slowestMillis, load.rounds());
         }
@@ -394,13 +404,13 @@ public final class UpgradeLoad {
         return session.execute(SimpleStatement.newInstance(cql).setNode(node).setPageSize(200));
     }
 
-    private static void expect(String what, Object expected, Object found) {
+    static void expect(String what, Object expected, Object found) {
         if (!Objects.equals(expected, found)) {
             throw new AssertionError("%s: expected %s, found %s".formatted(what, expected, found));
         }
     }
 
-    private static void await(String what, BooleanSupplier condition) {
+    static void await(String what, BooleanSupplier condition) {
         long start = System.nanoTime();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - start > WAIT_MAX.toNanos()) {

@@ -1,8 +1,11 @@
 #!/usr/bin/env bash
 # Upgrades three nodes of an earlier release to this checkout, one at a time, under load at QUORUM (UpgradeLoad.java).
-# The first node is also rolled back once. Exits with 1 if a request fails, a write is lost, a history of contended
+# At least one node is also rolled back. Exits with 1 if a request fails, a write is lost, a history of contended
 # LWTs or transactions is not linearizable, the feature level rises too early or not at all, or the old release can
 # still enter a cluster whose level has risen.
+#
+# From the last release, the level is held: all nodes upgrade, write what StoredFormats.java lists, and roll back. The old
+# release must return all rows, from each replica and from the archive. Then the nodes upgrade again, and are finalized.
 #
 #   test/cluster/upgrade.sh [--release 0.2|0.3|1.0|1.1] [--old DIRECTORY] [--first-address IP]
 #
@@ -34,13 +37,38 @@ esac
 [ -n "$old" ] || old=$(./release.sh "$released")
 use_nodes 4 # the last one never joins
 
-restart_as() { # node number, checkout, its name
-  restart "$1" "runs the $3 release" "$2" "${settings[@]}"
+restart_as() { # node number, checkout, its name, further options
+  restart "$1" "runs the $3 release" "$2" "${settings[@]}" "${@:4}"
   step "$3 ${nodes[$1]}" >/dev/null
 }
 
-describe() {
-  "$root/tools/bin/nodetool" -h "${nodes[$1]}" describecluster
+nodetool() { # node number, command
+  "$root/tools/bin/nodetool" -h "${nodes[$1]}" "${@:2}"
+}
+
+# Like restart_as, without waiting for the load's progress and DDL.
+switch_to() { # node number, checkout, further options
+  step "avoid ${nodes[$1]}" >/dev/null
+  stop_node "$1"
+  step "missed ${nodes[$1]}" >/dev/null
+  launch "$1" "$2" "${settings[@]}" "${@:3}"
+  await_ready "$1"
+  step "back ${nodes[$1]} runs $2"
+}
+
+hold_and_roll_back() {
+  restart_as 0 "$root" new "${hold[@]}"
+  switch_to 1 "$root" "${hold[@]}"
+  switch_to 2 "$root" "${hold[@]}"
+  step 'up all nodes run the new release'
+  step 'store the new release has flushed and compacted'
+  shown=$(nodetool 2 upgradestatus)
+  grep -q "held at feature level $level" <<<"$shown" || fail "The upgrade is not held: $shown"
+  switch_to 2 "$old"
+  switch_to 1 "$old"
+  switch_to 0 "$old"
+  step 'up all nodes run the old release again'
+  step 'stored the old release has read what the new one stored'
 }
 
 for i in 0 1 2; do
@@ -56,22 +84,35 @@ for i in 0 1 2; do
 done
 step 'up all nodes run the old release'
 
-restart_as 0 "$root" new
-restart_as 0 "$old" old
-restart_as 0 "$root" new
+hold=()
+if [ "$level" -ge 7 ]; then
+  hold=(--set "hold_feature_level=$level")
+  hold_and_roll_back
+  switch_to 0 "$root" "${hold[@]}"
+else
+  restart_as 0 "$root" new
+  restart_as 0 "$old" old
+  restart_as 0 "$root" new
+fi
 restart_as 1 "$root" new
-shown=$(describe 0)
+shown=$(nodetool 0 describecluster)
 grep -qx "Feature level: $level" <<<"$shown" || fail "The feature level rose before the last upgrade: $shown"
 new_level=$(sed -n 's/.*supports feature level \([0-9]*\)).*/\1/p' <<<"$shown" | sort -n | tail -n 1)
 [ "$new_level" -ge 7 ] || fail "The upgraded nodes do not show their feature level: $shown"
 
-step 'rising the last node is next' >/dev/null
-restart_as 2 "$root" new
+if [ ${#hold[@]} = 0 ]; then
+  step 'rising the last node is next' >/dev/null
+  restart_as 2 "$root" new
+else
+  switch_to 2 "$root"
+  step 'rising the upgrade is finalized next' >/dev/null
+  nodetool 0 finalizeupgrade
+fi
 for i in 0 1 2; do
   [ "$new_level" = "$level" ] || await_output "$i" "feature level rose from $level" "$work/$i/logs/helenus.log"
 done
 step 'risen contended requests must succeed' >/dev/null
-shown=$(describe 2)
+shown=$(nodetool 2 describecluster)
 grep -E 'supports feature level|^Feature level' <<<"$shown"
 if grep -qP "supports feature level (?!$new_level\\))" <<<"$shown" || ! grep -qx "Feature level: $new_level" <<<"$shown"; then
   fail 'describecluster does not show the upgrade'

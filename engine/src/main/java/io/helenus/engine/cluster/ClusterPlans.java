@@ -128,14 +128,22 @@ public final class ClusterPlans {
         return state -> state.hasRowsPlaced() ? null : new ClusterTransformation.PlaceRows();
     }
 
-    /// Raises the feature level to the highest one that all nodes support.
+    /// Raises the feature level to the highest one that all nodes support and no hold forbids.
     public static ClusterPlanner raiseFeatureLevel() {
         return state -> {
-            int level = Math.min(state.supportedFeatureLevel(), FeatureLevel.CURRENT);
+            int level = Math.min(state.automaticFeatureLevel(), FeatureLevel.CURRENT);
             return level > state.featureLevel()
                     ? new ClusterTransformation.RaiseFeatureLevel(level)
                     : null;
         };
+    }
+
+    /// Raises the feature level to that of this release, despite holds. Refused if a node does not support it.
+    public static ClusterPlanner finalizeUpgrade() {
+        return state ->
+                state.featureLevel() < FeatureLevel.CURRENT
+                        ? new ClusterTransformation.RaiseFeatureLevel(FeatureLevel.CURRENT)
+                        : null;
     }
 
     /// Removes a node without streaming its ranges. To be proposed until it changes nothing.

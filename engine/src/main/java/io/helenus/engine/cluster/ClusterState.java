@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -112,7 +113,7 @@ public final class ClusterState {
                 TopologyOperations.NONE,
                 Automation.NONE,
                 RoleCatalog.EMPTY,
-                Release.of(first).featureLevel());
+                Release.of(first).automaticLevel());
     }
 
     /// The state of a node whose log is from before it was part of a cluster: it is one of this node
@@ -153,6 +154,21 @@ public final class ClusterState {
                 .mapToInt(node -> Release.of(node).featureLevel())
                 .min()
                 .orElse(featureLevel);
+    }
+
+    /// The lowest level at which a node holds an upgrade; empty if none does.
+    public OptionalInt heldFeatureLevel() {
+        return nodes.values().stream()
+                .map(Release::of)
+                .filter(release -> release.holds(featureLevel))
+                .mapToInt(Release::automaticLevel)
+                .min();
+    }
+
+    /// The level to which the cluster may rise without an operator.
+    public int automaticFeatureLevel() {
+        int supported = supportedFeatureLevel();
+        return Math.min(supported, heldFeatureLevel().orElse(supported));
     }
 
     /// The node that proposed the last entry.

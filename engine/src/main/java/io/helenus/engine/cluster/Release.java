@@ -7,7 +7,8 @@ import java.util.regex.Pattern;
 /// field that every release passes on without interpreting it.
 ///
 /// @param featureLevel the highest [FeatureLevel] that it supports
-public record Release(String version, int featureLevel) {
+/// @param automaticLevel the level up to which the node lets the cluster rise by itself; lower while it holds an upgrade
+public record Release(String version, int featureLevel, int automaticLevel) {
     /// This release. The version is that of the build's `pom.xml`.
     public static final Release CURRENT = new Release("1.1.0", FeatureLevel.CURRENT);
 
@@ -15,16 +16,34 @@ public record Release(String version, int featureLevel) {
     private static final Release UNKNOWN = new Release("unknown", FeatureLevel.INITIAL);
 
     private static final Pattern TEXT =
-            Pattern.compile("helenus/(\\S+) level/([1-9]\\d{0,3})(?: .*)?");
+            Pattern.compile("helenus/(\\S+) level/([1-9]\\d{0,3})(?: hold/([1-9]\\d{0,3}))?(?: .*)?");
+
+    public Release(String version, int featureLevel) {
+        this(version, featureLevel, featureLevel);
+    }
 
     public static Release of(ClusterNode node) {
         Matcher matcher = TEXT.matcher(node.release());
-        return matcher.matches()
-                ? new Release(matcher.group(1), Integer.parseInt(matcher.group(2)))
-                : UNKNOWN;
+        if (!matcher.matches()) {
+            return UNKNOWN;
+        }
+        Release release = new Release(matcher.group(1), Integer.parseInt(matcher.group(2)));
+        String hold = matcher.group(3);
+        return hold == null ? release : release.holding(Integer.parseInt(hold));
+    }
+
+    /// The same release on a node that holds the cluster at a level.
+    public Release holding(int level) {
+        return new Release(version, featureLevel, Math.min(level, featureLevel));
+    }
+
+    /// Whether the node holds an upgrade of a cluster at this level. A hold that the cluster has passed was finalized.
+    public boolean holds(int clusterLevel) {
+        return clusterLevel <= automaticLevel && automaticLevel < featureLevel;
     }
 
     public String text() {
-        return "helenus/" + version + " level/" + featureLevel;
+        String hold = automaticLevel < featureLevel ? " hold/" + automaticLevel : "";
+        return "helenus/" + version + " level/" + featureLevel + hold;
     }
 }

@@ -56,6 +56,9 @@
 /// higher [io.helenus.engine.cluster.FeatureLevel] and all nodes are up, a metadata member raises the level. A
 /// new cluster starts at the level of its first node. The level never falls, and a node below it is refused.
 ///
+/// An operator can hold the level (`node.upgrade`), and then return to the previous release. So whatever a node stores or uploads
+/// must stay readable by the release of the cluster's level, even if all nodes run a later one.
+///
 /// | to add | gate it like this |
 /// |---|---|
 /// | a transformation, or a field of one | a new kind that overrides `requiredFeatureLevel()` |

@@ -7,6 +7,7 @@ import io.helenus.engine.cluster.Release;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.config.Setting;
 import io.helenus.engine.node.options.NodeOptions;
+import io.helenus.engine.node.upgrade.UpgradeHold;
 import io.helenus.engine.storage.metadatalog.NodeIdentity;
 import io.helenus.gossip.Endpoint;
 import io.helenus.gossip.Location;
@@ -130,7 +131,8 @@ final class LocalMember {
             announced =
                     Endpoint.of(announced.address().getAddress(), known.nativeEndpoint().port());
         }
-        return joining(self(), announced, location(), Release.CURRENT.text());
+        Release release = UpgradeHold.release(options.settings(), state);
+        return joining(self(), announced, location(), release.text());
     }
 
     /// The node as it is registered.

@@ -47,6 +47,7 @@ import io.helenus.engine.node.tables.NodeCatalog;
 import io.helenus.engine.node.tables.NodeVirtualTables;
 import io.helenus.engine.node.tables.SystemTables;
 import io.helenus.engine.node.threads.NodeThreads;
+import io.helenus.engine.node.upgrade.NodeUpgrade;
 import io.helenus.engine.query.RequestHandler;
 import io.helenus.engine.replication.changefeed.horizon.ChangeOrder;
 import io.helenus.engine.replication.transaction.Transactions;
@@ -191,6 +192,7 @@ public final class Node implements AutoCloseable {
         services.add(JOBS, new DriverRingRefresh(node, ports::server));
         safeStop = services.add(JOBS, new SafeStop(node, automation.peers(), ports::server));
         services.add(JOBS, new NodeTaskStatus(node));
+        services.add(JOBS, new NodeUpgrade(node));
         StandbyNodes standby = automation.standby();
         List<GossipListener> listeners = List.of(replicas, rollback, hints, node.disks(), standby);
         peers.wire(node, local, views.status(), repair.service(), standby, listeners, pacer);

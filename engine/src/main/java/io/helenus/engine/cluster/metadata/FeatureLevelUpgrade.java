@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Raises the cluster's feature level once every node has announced a release that supports a higher one.
-/// Each metadata member tries; the first proposal wins and the others change nothing. Any thread.
+/// Raises the cluster's feature level once every node has announced a release that supports a higher one, unless a
+/// node holds it. Each metadata member tries; the first proposal wins and the others change nothing. Any thread.
 final class FeatureLevelUpgrade implements ClusterListener {
     private static final Logger LOG = LoggerFactory.getLogger(FeatureLevelUpgrade.class);
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -61,12 +61,12 @@ final class FeatureLevelUpgrade implements ClusterListener {
         return state != null
                 && state.members().contains(cluster.hostId())
                 && cluster.halted() == null
-                && state.supportedFeatureLevel() > state.featureLevel();
+                && state.automaticFeatureLevel() > state.featureLevel();
     }
 
     private Next propose() {
         ClusterState state = cluster.state();
-        int level = state.supportedFeatureLevel();
+        int level = state.automaticFeatureLevel();
         boolean allRunIt =
                 state.nodes().values().stream()
                         .allMatch(node ->

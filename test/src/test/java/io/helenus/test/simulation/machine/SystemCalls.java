@@ -203,7 +203,7 @@ public final class SystemCalls extends JdkCalls {
         while (FeatureLevel.messagingVersion(level) > version) {
             level--;
         }
-        return new Release(release.version(), level).text();
+        return new Release(release.version(), level).holding(release.automaticLevel()).text();
     }
 
     /// A simulated SSTable is too small to train a dictionary, unless its blocks are repeated.

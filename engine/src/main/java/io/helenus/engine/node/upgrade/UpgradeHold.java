@@ -1,0 +1,63 @@
+package io.helenus.engine.node.upgrade;
+
+import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.FeatureLevel;
+import io.helenus.engine.cluster.Release;
+import io.helenus.engine.config.Feature;
+import io.helenus.engine.config.Setting;
+import io.helenus.engine.config.Settings;
+import io.helenus.engine.config.ValueKind;
+import io.helenus.engine.server.admin.AdminCommands;
+import io.helenus.engine.util.json.Json;
+import java.io.PrintWriter;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// The setting and the commands of a held upgrade.
+public final class UpgradeHold implements Feature {
+    private static final int UNSET = 0;
+    private static final Setting<Integer> LEVEL =
+            Setting.ofFeature("hold_feature_level", ValueKind.integers(UNSET, FeatureLevel.CURRENT), UNSET);
+
+    /// The release that this node announces. Without the setting, it repeats the hold that the cluster has.
+    ///
+    /// @param state null while the node is in no cluster
+    public static Release release(Settings settings, @Nullable ClusterState state) {
+        int configured = settings.get(LEVEL);
+        if (state == null) {
+            return configured == UNSET ? Release.CURRENT : Release.CURRENT.holding(configured);
+        }
+        return Release.CURRENT.holding(
+                configured == UNSET
+                        ? state.heldFeatureLevel().orElse(FeatureLevel.CURRENT)
+                        : Math.max(configured, state.featureLevel()));
+    }
+
+    @Override
+    public List<Setting<?>> settings() {
+        return List.of(LEVEL);
+    }
+
+    @Override
+    public void addCommands(AdminCommands commands) {
+        commands.get("upgradestatus", NodeUpgrade.STATUS_PATH, "Print each node's release, and whether an upgrade is held.")
+                .prints(UpgradeHold::print);
+        commands.post("finalizeupgrade", NodeUpgrade.FINALIZE_PATH,
+                        "End a held upgrade by raising the cluster's feature level.",
+                        "All nodes must be up and run this release. No rollback is possible afterwards.")
+                .printsLine("%s", "summary");
+    }
+
+    private static void print(Json.Members status, PrintWriter out) {
+        List<Json.Members> nodes = status.objects("nodes");
+        int width = nodes.stream().mapToInt(node -> node.text("address").length()).max().orElse(1);
+        String row = "%-" + width + "s  %-6s  %-14s  %-14s  %s";
+        out.println(status.text("summary"));
+        out.println();
+        out.println(row.formatted("Address", "Status", "Release", "Supports level", "Holds level"));
+        for (Json.Members node : nodes) {
+            out.println(row.formatted(node.text("address"), node.text("status"), node.text("version"),
+                    node.text("supported_level"), node.get("held_level") == null ? "-" : node.text("held_level")));
+        }
+    }
+}
