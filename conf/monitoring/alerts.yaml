@@ -203,3 +203,11 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has aborted a balancing that made no progress"
           runbook: "manual/operate/alerts.md#helenusbalancingaborted"
+
+      - alert: HelenusCertificateExpiring
+        expr: helenus_tls_certificate_expiry_timestamp_seconds - time() < 14 * 86400
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The certificate {{ $labels.subject }} on {{ $labels.instance }} has {{ $value | humanizeDuration }} left"
+          runbook: "manual/operate/alerts.md#helenuscertificateexpiring"

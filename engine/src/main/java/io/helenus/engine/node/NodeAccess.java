@@ -33,6 +33,7 @@ import io.helenus.engine.server.bulkload.StreamSecurity;
 import io.helenus.engine.util.background.BackgroundTasks;
 import io.helenus.engine.util.clock.MonotonicClock;
 import io.helenus.engine.util.clock.WallClock;
+import io.helenus.engine.util.metrics.registry.MetricSnapshot;
 import io.helenus.engine.util.tls.TlsOptions;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -155,6 +156,11 @@ final class NodeAccess implements NodeService {
     @Override
     public List<VirtualTable> virtualTables() {
         return AuthTables.of(authorizer.roles()::catalog, schema);
+    }
+
+    @Override
+    public void collect(MetricSnapshot out) {
+        tls.collect(out);
     }
 
     @Override

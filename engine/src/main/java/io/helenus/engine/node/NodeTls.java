@@ -8,6 +8,8 @@ import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.node.environment.NodeEnvironment;
 import io.helenus.engine.node.threads.ExecutorFactory;
 import io.helenus.engine.util.clock.MonotonicClock;
+import io.helenus.engine.util.metrics.registry.MetricFamily;
+import io.helenus.engine.util.metrics.registry.MetricSnapshot;
 import io.helenus.engine.util.tls.PeerVerifier;
 import io.helenus.engine.util.tls.TlsContexts;
 import io.helenus.engine.util.tls.TlsOptions;
@@ -19,6 +21,7 @@ import io.helenus.tls.TlsException;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -124,6 +127,19 @@ final class NodeTls implements AutoCloseable {
             }
         }
         return null;
+    }
+
+    void collect(MetricSnapshot out) {
+        MetricFamily expiry = out.gauge("helenus_tls_certificate_expiry_timestamp_seconds",
+                "When a loaded certificate of this node, or of an authority in its chain, expires.", "section", "subject", "serial");
+        for (TlsContexts section : enabled) {
+            for (X509Certificate certificate : section.certificates()) {
+                expiry.max((double) certificate.getNotAfter().toInstant().getEpochSecond(),
+                        section.options().section(),
+                        certificate.getSubjectX500Principal().getName(),
+                        certificate.getSerialNumber().toString(16));
+            }
+        }
     }
 
     /// The sections that have TLS.

@@ -55,7 +55,7 @@ public final class NodeReference {
                     new Topic("Cold storage", "cold"),
                     new Topic(
                             "Node and JVM",
-                            "info|ready|mode|thread_pool|event_loop|log|failed|jvm|process"));
+                            "info|ready|mode|thread_pool|event_loop|log|failed|jvm|process|tls"));
 
     private NodeReference() {}
 

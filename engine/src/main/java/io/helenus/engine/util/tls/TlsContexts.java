@@ -52,6 +52,11 @@ public final class TlsContexts {
         return current.certificates().getFirst();
     }
 
+    /// The certificates whose expiry affects this node: its chains and their authorities.
+    public List<X509Certificate> certificates() {
+        return current.certificates();
+    }
+
     public SslHandler newServerHandler(ByteBufAllocator allocator) {
         return current.server().newHandler(allocator);
     }
