@@ -175,7 +175,7 @@ def change_keys(nodes: list[Node], work: Path) -> None:
         assert old_id in message, message
         after = rotated.files()
         changed = {path for path in before | after if before.get(path) != after.get(path)}
-        assert changed <= {rotated.data / "logs/helenus.log"}, changed
+        assert changed <= {rotated.data / "logs/helenus.log", rotated.data / "logs/redacted.log"}, changed
     print(message.strip(), flush=True)
     rotated.options = only_new | {"previous_key_files": rotated.key}
     decrypted.options["enabled"] = "false"

@@ -8,6 +8,7 @@ import io.helenus.tools.command.changes.ChangesCommand;
 import io.helenus.tools.command.changes.LineOutput;
 import io.helenus.tools.command.cluster.ClusterCommand;
 import io.helenus.tools.command.demo.DemoCommand;
+import io.helenus.tools.command.diagnostics.DiagnosticsCommand;
 import io.helenus.tools.command.migrate.MigrateCommand;
 import io.helenus.tools.command.nodetool.NodeTool;
 import io.helenus.tools.command.rolling.RollingCommand;
@@ -42,6 +43,7 @@ public final class Main {
         VERSION("Print the version."),
         NODE("Administer a running node, as nodetool does."),
         ROLLING("Restart or upgrade all nodes of a cluster without downtime."),
+        DIAGNOSTICS("Write an archive of all nodes' state for a bug report."),
         BULK("Load and unload data in bulk."),
         BACKUP("Back up a cluster to an object store, and restore it."),
         MIGRATE("Copy a running cluster to another, or compare the two."),
@@ -70,6 +72,7 @@ public final class Main {
                 case NODE -> NodeTool.run(arguments, context.outWriter(), context.errWriter());
                 case ROLLING ->
                         RollingCommand.run(arguments, context.outWriter(), context.errWriter());
+                case DIAGNOSTICS -> DiagnosticsCommand.run(arguments, context.outWriter(), context.errWriter());
                 case BULK ->
                         BulkTool.run(
                                 arguments,

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A default may depend on the machine and on settings that are declared earlier.
 public final class Setting<T> {
-    private static final String CLASS_NAME = ".class_name";
+    static final String CLASS_NAME = ".class_name";
     private static final int PORT_MAX = 65_535;
     private static final long KIB = 1L << 10;
     private static final long MIB = 1L << 20;

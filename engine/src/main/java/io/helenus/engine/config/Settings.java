@@ -215,6 +215,10 @@ public final class Settings extends SettingAccessors {
         return values.texts();
     }
 
+    SettingValues values() {
+        return values;
+    }
+
     /// Cassandra's settings that were translated or ignored.
     public List<SettingNote> notes() {
         return notes;

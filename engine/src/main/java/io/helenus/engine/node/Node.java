@@ -25,6 +25,7 @@ import io.helenus.engine.node.backup.BackupWiring;
 import io.helenus.engine.node.backup.NodeArchive;
 import io.helenus.engine.node.backup.NodeColdStorage;
 import io.helenus.engine.node.backup.NodeRestore;
+import io.helenus.engine.node.diagnostics.NodeDiagnostics;
 import io.helenus.engine.node.dynamodb.NodeDynamo;
 import io.helenus.engine.node.environment.NodeEnvironment;
 import io.helenus.engine.node.environment.NodeFiles;
@@ -193,6 +194,7 @@ public final class Node implements AutoCloseable {
         safeStop = services.add(JOBS, new SafeStop(node, automation.peers(), ports::server));
         services.add(JOBS, new NodeTaskStatus(node));
         services.add(JOBS, new NodeUpgrade(node));
+        services.add(JOBS, new NodeDiagnostics(node, metrics.registry()));
         StandbyNodes standby = automation.standby();
         List<GossipListener> listeners = List.of(replicas, rollback, hints, node.disks(), standby);
         peers.wire(node, local, views.status(), repair.service(), standby, listeners, pacer);

@@ -31,7 +31,7 @@ public final class NodeReference {
                             "snapshots|backup|restores|cold"),
                     new Topic(
                             "Diagnostics",
-                            "metrics|histograms|pools|messages|gc|hotpartitions|toppartitions|slow|tracing|logging"),
+                            "metrics|histograms|pools|messages|gc|hotpartitions|toppartitions|slow|tracing|logging|diagnostics"),
                     new Topic("Security", "audit|cidr|encryption|tls"));
 
     private static final List<Topic> METRICS =

@@ -16,6 +16,11 @@ public interface ProcessLog {
         return 0;
     }
 
+    /// The recent log, without secrets and without clients' statements, keys and values.
+    default String redacted() {
+        return "The node is embedded in another program, which has its log\n";
+    }
+
     /// Waits a few seconds at most for the queued messages to be written.
     default void flush() {}
 }

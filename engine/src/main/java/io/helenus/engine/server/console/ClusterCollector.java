@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 /// requests from other nodes. A node that is down or slow gets an `error` and does not fail the request. Any thread.
 public final class ClusterCollector {
     private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(3);
+    private static final long DIAGNOSTICS_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(30);
     private static final int FAILURE_CODE = 256;
 
     /// This node's routes.
@@ -77,12 +78,12 @@ public final class ClusterCollector {
         return new AdminRoute(
                 "GET",
                 "/v1/nodes",
-                "Reports from every node: `compactions`, `hot_partitions`, `info`, `repair`, `requests`, `slow_queries`, `streams`, `tables`.",
-                Set.of("reports"),
-                request -> collect(self, request.texts("reports")));
+                "Reports from every node, or from one: `compactions`, `diagnostics`, `hot_partitions`, `info`, `repair`, `requests`, `slow_queries`, `streams`, `tables`.",
+                Set.of("reports", "host_id"),
+                request -> collect(self, request.texts("reports"), request.text("host_id").orElse(null)));
     }
 
-    private CompletionStage<Json> collect(Source self, List<String> reports) {
+    private CompletionStage<Json> collect(Source self, List<String> reports, @Nullable String hostId) {
         List<String> known = Stream.of(Report.values()).map(Report::toString).toList();
         if (reports.isEmpty() || !known.containsAll(reports)) {
             throw AdminException.invalid(
@@ -92,6 +93,9 @@ public final class ClusterCollector {
         CompletionStage<List<Json>> all = CompletableFuture.completedStage(new ArrayList<>());
         for (ClusterView.Seen seen : node.cluster().nodes()) {
             ClusterNode member = seen.node();
+            if (hostId != null && !hostId.equals(member.hostId().toString())) {
+                continue;
+            }
             Json.Members entry =
                     Json.object()
                             .put("host_id", member.hostId().toString())
@@ -129,7 +133,7 @@ public final class ClusterCollector {
                 Verb.ADMIN_READ,
                 MessagingVersion.V4,
                 StandardCharsets.UTF_8.encode(String.join(",", reports)),
-                TIMEOUT_NANOS,
+                reports.contains(Report.DIAGNOSTICS.toString()) ? DIAGNOSTICS_TIMEOUT_NANOS : TIMEOUT_NANOS,
                 ResponseHandler.completing(
                         payload,
                         failure ->

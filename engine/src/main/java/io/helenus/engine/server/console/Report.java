@@ -7,6 +7,7 @@ import java.util.Locale;
 /// The admin requests that one node may ask another to run. None changes anything. Their names are in messages.
 enum Report {
     COMPACTIONS("/v1/compactions"),
+    DIAGNOSTICS("/v1/diagnostics"),
     HOT_PARTITIONS("/v1/hotpartitions"),
     INFO("/v1/info"),
     REPAIR("/v1/repair"),

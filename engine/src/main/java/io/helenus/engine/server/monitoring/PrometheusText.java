@@ -21,14 +21,14 @@ import java.util.Objects;
 import java.util.function.BiFunction;
 
 /// Writes a snapshot in the Prometheus text format. No other class uses the Prometheus library. Stateless.
-final class PrometheusText {
+public final class PrometheusText {
     private PrometheusText() {}
 
     static String contentType() {
         return PrometheusTextFormatWriter.CONTENT_TYPE;
     }
 
-    static void write(MetricSnapshot snapshot, OutputStream out) throws IOException {
+    public static void write(MetricSnapshot snapshot, OutputStream out) throws IOException {
         MetricSnapshots.Builder all = MetricSnapshots.builder();
         for (MetricFamily family : snapshot.families()) {
             // The writer appends the suffix of counters itself.

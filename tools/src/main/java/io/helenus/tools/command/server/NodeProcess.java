@@ -96,16 +96,15 @@ final class NodeProcess implements AutoCloseable {
 
     /// Must come before the first use of a logger.
     private static void configureLog(Settings settings, Context context) {
-        System.setProperty(
-                LOG_DIRECTORY_PROPERTY,
-                logDirectory(settings.dataDirectory(), context.variables()).toString());
+        Path logs = logDirectory(settings.dataDirectory(), context.variables());
+        System.setProperty(LOG_DIRECTORY_PROPERTY, logs.toString());
         Optional<Path> configuration = context.configuration("logback.xml");
         if (System.getProperty(LOG_CONFIGURATION_PROPERTY) == null && configuration.isPresent()) {
             System.setProperty(LOG_CONFIGURATION_PROPERTY, configuration.get().toString());
         }
         if (LoggerFactory.getILoggerFactory() instanceof LoggerContext log) {
             EscapingLayout.install(log);
-            ServerLog.install(log);
+            ServerLog.install(log, logs);
             if (settings.encryption().enabled()) {
                 log.addTurboFilter(new UserTextFilter());
             }

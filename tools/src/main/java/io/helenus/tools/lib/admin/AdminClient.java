@@ -50,6 +50,11 @@ public final class AdminClient {
         this.answerMillis = answerMillis;
     }
 
+    /// A client of the same node that waits this long for a response.
+    public AdminClient withTimeout(int millis) {
+        return new AdminClient(host, port, millis, security);
+    }
+
     public Json.Members get(String path) throws AdminFailure {
         return ask("GET", path, "");
     }

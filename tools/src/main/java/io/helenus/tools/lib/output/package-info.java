@@ -8,7 +8,7 @@
 /// | [EscapingWriter] | the output of `node` and `bulk`      | kept; callers escape single values    |
 ///
 /// These may be used by any thread. [JsonLine] builds the output of `sstable --json` and `changes`, on one thread.
-/// [LogQueue] writes a node's log asynchronously.
+/// [LogQueue] writes a node's log asynchronously, and [RedactedLog] keeps a copy without secrets or values for bug reports.
 /// [ProgressReporter] shows the progress of `bulk`, `backup`, `bench` and `migrate`.
 @NullMarked
 package io.helenus.tools.lib.output;

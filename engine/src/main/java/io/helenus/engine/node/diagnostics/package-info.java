@@ -1,0 +1,17 @@
+/// A node's part of the archive that `helenus diagnostics` writes. `NodeDiagnostics` serves it, and
+/// [io.helenus.engine.server.console.ClusterCollector] relays it between nodes.
+///
+/// Nothing is searched for secrets. Each file is built from what is known to be safe, so a new setting, option or log message is
+/// redacted by default. Do not add the response of another admin route, or an exception's message: both can quote keys and statements.
+///
+/// | file | keeps | class |
+/// |---|---|---|
+/// | settings | values whose type is not free text | `config.RedactedSettings` |
+/// | schema | names, types and validated options | `RedactedSchema` |
+/// | JVM arguments | names, switches and sizes | `JvmReport` |
+/// | log | the program's string constants, and arguments of safe types | behind [io.helenus.engine.server.admin.ProcessLog] |
+/// | metrics | everything: labels are names, never keys or values | |
+@NullMarked
+package io.helenus.engine.node.diagnostics;
+
+import org.jspecify.annotations.NullMarked;
