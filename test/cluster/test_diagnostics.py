@@ -9,7 +9,6 @@ from collections.abc import Iterator
 from contextlib import suppress
 from pathlib import Path
 from typing import Any
-from unittest import mock
 
 import pytest
 from cassandra import InvalidRequest
@@ -26,14 +25,14 @@ EXPIRY = "helenus_tls_certificate_expiry_timestamp_seconds"
 
 @pytest.fixture(scope="module")
 def cluster() -> Iterator[SecureCluster]:
-    with mock.patch.dict(os.environ), workspace() as (work, cleanup):
+    with workspace() as (work, cleanup):
         os.environ["HELENUS_JVM_OPTS"] += f" -Dinnocent={PASSWORD} -Dpin={NUMBER} -XX:ErrorFile={work}/{SECRET}"
         os.environ["AWS_SECRET_ACCESS_KEY"] = SECRET
         yield SecureCluster(
             cleanup, work / "cluster", NODES, f"backup_location=file://{work}/{SECRET}", "slow_query_log_timeout=1ms",
             "tombstone_warn_threshold=1", "items_per_collection_warn_threshold=1",
             "local_read_size_warn_threshold=1KiB", "user_defined_functions_enabled=true",
-            f"client_encryption_options.truststore_password={PASSWORD}")
+            "dynamic_data_masking_enabled=true", f"client_encryption_options.truststore_password={PASSWORD}")
 
 
 def plant(session: Any) -> None:

@@ -72,7 +72,8 @@ public final class Main {
                 case NODE -> NodeTool.run(arguments, context.outWriter(), context.errWriter());
                 case ROLLING ->
                         RollingCommand.run(arguments, context.outWriter(), context.errWriter());
-                case DIAGNOSTICS -> DiagnosticsCommand.run(arguments, context.outWriter(), context.errWriter());
+                case DIAGNOSTICS ->
+                        DiagnosticsCommand.run(arguments, context.outWriter(), context.errWriter());
                 case BULK ->
                         BulkTool.run(
                                 arguments,

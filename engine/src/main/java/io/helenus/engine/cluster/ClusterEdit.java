@@ -148,10 +148,16 @@ final class ClusterEdit {
 
     private void requireLevel(int level) {
         if (level > featureLevel) {
-            boolean isHeld = nodes.values().stream().anyMatch(node -> Release.of(node).holds(featureLevel));
+            boolean isHeld =
+                    nodes.values().stream().anyMatch(node -> Release.of(node).holds(featureLevel));
             throw new InvalidTransformationException(
                     "This change requires feature level %s, but the cluster is at level %s: %s"
-                            .formatted(level, featureLevel, isHeld ? "the upgrade is held, see 'nodetool upgradestatus'" : "upgrade all nodes first"));
+                            .formatted(
+                                    level,
+                                    featureLevel,
+                                    isHeld
+                                            ? "the upgrade is held, see 'nodetool upgradestatus'"
+                                            : "upgrade all nodes first"));
         }
     }
 

@@ -16,7 +16,8 @@ public record Release(String version, int featureLevel, int automaticLevel) {
     private static final Release UNKNOWN = new Release("unknown", FeatureLevel.INITIAL);
 
     private static final Pattern TEXT =
-            Pattern.compile("helenus/(\\S+) level/([1-9]\\d{0,3})(?: hold/([1-9]\\d{0,3}))?(?: .*)?");
+            Pattern.compile(
+                    "helenus/(\\S+) level/([1-9]\\d{0,3})(?: hold/([1-9]\\d{0,3}))?(?: .*)?");
 
     public Release(String version, int featureLevel) {
         this(version, featureLevel, featureLevel);

@@ -130,11 +130,17 @@ final class NodeTls implements AutoCloseable {
     }
 
     void collect(MetricSnapshot out) {
-        MetricFamily expiry = out.gauge("helenus_tls_certificate_expiry_timestamp_seconds",
-                "When a loaded certificate of this node, or of an authority in its chain, expires.", "section", "subject", "serial");
+        MetricFamily expiry =
+                out.gauge(
+                        "helenus_tls_certificate_expiry_timestamp_seconds",
+                        "When a loaded certificate of this node, or of an authority in its chain, expires.",
+                        "section",
+                        "subject",
+                        "serial");
         for (TlsContexts section : enabled) {
             for (X509Certificate certificate : section.certificates()) {
-                expiry.max((double) certificate.getNotAfter().toInstant().getEpochSecond(),
+                expiry.max(
+                        (double) certificate.getNotAfter().toInstant().getEpochSecond(),
                         section.options().section(),
                         certificate.getSubjectX500Principal().getName(),
                         certificate.getSerialNumber().toString(16));

@@ -90,7 +90,8 @@ class NewerFilesTest {
         var _ = Files.write(newer.resolveSibling(temporary), new byte[3]);
         Map<String, String> before = content();
         assertThatThrownBy(this::start)
-                .hasMessage(newer + " is of a newer version 99, this build reads up to " + readable);
+                .hasMessage(
+                        newer + " is of a newer version 99, this build reads up to " + readable);
         assertThat(content()).isEqualTo(before);
     }
 

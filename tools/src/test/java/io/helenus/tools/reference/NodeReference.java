@@ -17,7 +17,9 @@ public final class NodeReference {
                     new Topic(
                             "The node",
                             "version|info|routes|tasks|clients|native-transport|drain|safestop|stop|timeouts|guardrails"),
-                    new Topic("The cluster", "status|ring|cluster|endpoints|gossip|seeds|nodes|upgrade"),
+                    new Topic(
+                            "The cluster",
+                            "status|ring|cluster|endpoints|gossip|seeds|nodes|upgrade"),
                     new Topic(
                             "Topology and streaming",
                             "decommission|removenode|assassinate|move|operations|rebuild|metadata|balance|automation|streams|pacing"),

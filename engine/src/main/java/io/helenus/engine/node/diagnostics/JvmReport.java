@@ -13,7 +13,8 @@ import java.util.stream.Stream;
 
 /// Describes the JVM: its version, arguments and threads. Blocks.
 final class JvmReport {
-    private static final List<String> PROPERTIES = List.of("java.runtime.version", "java.vendor", "os.name", "os.version", "os.arch");
+    private static final List<String> PROPERTIES =
+            List.of("java.runtime.version", "java.vendor", "os.name", "os.version", "os.arch");
 
     /// The JVM's own switches and sizes.
     private static final Pattern SAFE_ARGUMENT =
@@ -27,7 +28,11 @@ final class JvmReport {
         Json.Members report = Json.object();
         PROPERTIES.forEach(name -> report.put(name, System.getProperty(name)));
         return report.put("processors", Runtime.getRuntime().availableProcessors())
-                .putTexts("arguments", ManagementFactory.getRuntimeMXBean().getInputArguments().stream().map(JvmReport::redact).toList());
+                .putTexts(
+                        "arguments",
+                        ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+                                .map(JvmReport::redact)
+                                .toList());
     }
 
     private static String redact(String argument) {
@@ -43,11 +48,16 @@ final class JvmReport {
         try {
             return allThreads();
         } catch (IOException _) {
-            StringBuilder text = new StringBuilder("Virtual threads are missing: the temporary directory is not writable\n");
-            Thread.getAllStackTraces().forEach((thread, frames) -> {
-                text.append("\n\"%s\" %s\n".formatted(thread.getName(), thread.getState()));
-                Stream.of(frames).forEach(frame -> text.append("    at ").append(frame).append('\n'));
-            });
+            StringBuilder text =
+                    new StringBuilder(
+                            "Virtual threads are missing: the temporary directory is not writable\n");
+            Thread.getAllStackTraces()
+                    .forEach((thread, frames) -> {
+                        text.append("\n\"%s\" %s\n".formatted(thread.getName(), thread.getState()));
+                        Stream.of(frames)
+                                .forEach(
+                                        frame -> text.append("    at ").append(frame).append('\n'));
+                    });
             return text.toString();
         }
     }
@@ -57,7 +67,8 @@ final class JvmReport {
         Path file = directory.resolve("threads.txt").toAbsolutePath();
         try {
             ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class)
-                    .dumpThreads(file.toString(), HotSpotDiagnosticMXBean.ThreadDumpFormat.TEXT_PLAIN);
+                    .dumpThreads(
+                            file.toString(), HotSpotDiagnosticMXBean.ThreadDumpFormat.TEXT_PLAIN);
             return Files.readString(file);
         } finally {
             boolean _ = Files.deleteIfExists(file);

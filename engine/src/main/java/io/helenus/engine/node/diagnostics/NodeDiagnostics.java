@@ -44,9 +44,16 @@ public final class NodeDiagnostics implements NodeService {
 
     @Override
     public List<AdminRoute> routes(NodeControl control) {
-        return List.of(AdminRoute.get("/v1/diagnostics",
-                "This node's files for a bug report, without secrets or values, as a ZIP archive in Base64.",
-                _ -> Json.object().put("zip", Base64.getEncoder().encodeToString(archive(control)))));
+        return List.of(
+                AdminRoute.get(
+                        "/v1/diagnostics",
+                        "This node's files for a bug report, without secrets or values, as a ZIP archive in Base64.",
+                        _ ->
+                                Json.object()
+                                        .put(
+                                                "zip",
+                                                Base64.getEncoder()
+                                                        .encodeToString(archive(control)))));
     }
 
     private byte[] archive(NodeControl control) throws IOException {
@@ -81,8 +88,15 @@ public final class NodeDiagnostics implements NodeService {
     private Json describe(NodeControl control) {
         Instant now = Instant.EPOCH.plus(node.wallMicros().getAsLong(), ChronoUnit.MICROS);
         Json.Members tasks = Json.object();
-        node.tasks().statuses(now).forEach(task ->
-                tasks.put(task.name(), Json.object().put("state", task.state().text()).put("runs", task.runs()).put("failures", task.failures())));
+        node.tasks()
+                .statuses(now)
+                .forEach(task ->
+                        tasks.put(
+                                task.name(),
+                                Json.object()
+                                        .put("state", task.state().text())
+                                        .put("runs", task.runs())
+                                        .put("failures", task.failures())));
         return Json.object()
                 .put("version", Release.CURRENT.version())
                 .put("host_id", node.cluster().hostId().toString())
@@ -97,16 +111,21 @@ public final class NodeDiagnostics implements NodeService {
         List<Json> nodes = new ArrayList<>();
         for (ClusterView.Seen seen : view.nodes()) {
             ClusterNode member = seen.node();
-            nodes.add(Json.object()
-                    .put("endpoint", member.endpoint().toString())
-                    .put("host_id", member.hostId().toString())
-                    .put("location", member.location().toString())
-                    .put("release", member.release())
-                    .put("status", seen.up() ? "UP" : "DOWN")
-                    .put("state", member.state().name())
-                    .put("metadata_member", view.state().members().contains(member.hostId()))
-                    .put("load_bytes", seen.loadBytes())
-                    .putTexts("tokens", member.tokens().stream().map(String::valueOf).toList()));
+            nodes.add(
+                    Json.object()
+                            .put("endpoint", member.endpoint().toString())
+                            .put("host_id", member.hostId().toString())
+                            .put("location", member.location().toString())
+                            .put("release", member.release())
+                            .put("status", seen.up() ? "UP" : "DOWN")
+                            .put("state", member.state().name())
+                            .put(
+                                    "metadata_member",
+                                    view.state().members().contains(member.hostId()))
+                            .put("load_bytes", seen.loadBytes())
+                            .putTexts(
+                                    "tokens",
+                                    member.tokens().stream().map(String::valueOf).toList()));
         }
         return Json.object()
                 .put("epoch", view.state().epoch())

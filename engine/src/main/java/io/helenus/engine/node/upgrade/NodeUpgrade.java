@@ -39,10 +39,13 @@ public final class NodeUpgrade implements NodeService {
     @Override
     public List<AdminRoute> routes(NodeControl control) {
         return List.of(
-                AdminRoute.get(STATUS_PATH,
+                AdminRoute.get(
+                        STATUS_PATH,
                         "Each node's release, and the upgrade's `state`: `in_progress`, `held` or `finalized`.",
                         _ -> status(control.cluster())),
-                AdminRoute.post(FINALIZE_PATH, "End a held upgrade by raising the feature level.",
+                AdminRoute.post(
+                        FINALIZE_PATH,
+                        "End a held upgrade by raising the feature level.",
                         _ -> {
                             control.requireStarted();
                             return finalizeUpgrade().thenApply(_ -> status(control.cluster()));
@@ -59,8 +62,10 @@ public final class NodeUpgrade implements NodeService {
     public void collect(MetricSnapshot out) {
         ClusterState state = cluster.current();
         if (state != null) {
-            out.gauge("helenus_cluster_feature_level", "The cluster's feature level.").add(state.featureLevel());
-            out.gauge("helenus_cluster_upgrade_held", "1 while an upgrade is held.").add(isHeld(state) ? 1 : 0);
+            out.gauge("helenus_cluster_feature_level", "The cluster's feature level.")
+                    .add(state.featureLevel());
+            out.gauge("helenus_cluster_upgrade_held", "1 while an upgrade is held.")
+                    .add(isHeld(state) ? 1 : 0);
         }
     }
 
@@ -69,7 +74,8 @@ public final class NodeUpgrade implements NodeService {
     }
 
     private static boolean isFinalized(ClusterState state) {
-        return state.nodes().values().stream().allMatch(each -> Release.of(each).featureLevel() == state.featureLevel());
+        return state.nodes().values().stream()
+                .allMatch(each -> Release.of(each).featureLevel() == state.featureLevel());
     }
 
     private static String summary(ClusterState state) {
@@ -77,7 +83,8 @@ public final class NodeUpgrade implements NodeService {
             return "The upgrade is held at feature level %s: roll back, or run 'nodetool finalizeupgrade' when all nodes are upgraded"
                     .formatted(state.heldFeatureLevel().orElseThrow());
         } else if (isFinalized(state)) {
-            return "The cluster is at feature level %s, and no upgrade is pending".formatted(state.featureLevel());
+            return "The cluster is at feature level %s, and no upgrade is pending"
+                    .formatted(state.featureLevel());
         }
         return "The upgrade is not held: feature level %s rises as soon as all nodes are upgraded and up"
                 .formatted(state.featureLevel());
@@ -88,15 +95,21 @@ public final class NodeUpgrade implements NodeService {
         List<Json> nodes = new ArrayList<>();
         for (ClusterView.Seen seen : view.nodes()) {
             Release release = Release.of(seen.node());
-            Json.Members entry = Json.object()
-                    .put("address", seen.address())
-                    .put("status", seen.up() ? "UP" : "DOWN")
-                    .put("version", release.version())
-                    .put("supported_level", release.featureLevel());
-            nodes.add(release.holds(state.featureLevel()) ? entry.put("held_level", release.automaticLevel()) : entry);
+            Json.Members entry =
+                    Json.object()
+                            .put("address", seen.address())
+                            .put("status", seen.up() ? "UP" : "DOWN")
+                            .put("version", release.version())
+                            .put("supported_level", release.featureLevel());
+            nodes.add(
+                    release.holds(state.featureLevel())
+                            ? entry.put("held_level", release.automaticLevel())
+                            : entry);
         }
         return Json.object()
-                .put("state", isHeld(state) ? "held" : isFinalized(state) ? "finalized" : "in_progress")
+                .put(
+                        "state",
+                        isHeld(state) ? "held" : isFinalized(state) ? "finalized" : "in_progress")
                 .put("summary", summary(state))
                 .put("feature_level", state.featureLevel())
                 .put("nodes", new Json.Items(nodes));
@@ -129,7 +142,8 @@ public final class NodeUpgrade implements NodeService {
         for (ClusterNode other : cluster.state().nodes().values()) {
             if (!node.isLive(other) || silent.contains(other)) {
                 obstacles.add("node %s is down, start or remove it".formatted(other.endpoint()));
-            } else if (!other.hostId().equals(cluster.hostId()) && node.messenger().versionOf(other.endpoint()) < version) {
+            } else if (!other.hostId().equals(cluster.hostId())
+                    && node.messenger().versionOf(other.endpoint()) < version) {
                 obstacles.add("node %s runs an older release".formatted(other.endpoint()));
             }
         }

@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 public final class UpgradeHold implements Feature {
     private static final int UNSET = 0;
     private static final Setting<Integer> LEVEL =
-            Setting.ofFeature("hold_feature_level", ValueKind.integers(UNSET, FeatureLevel.CURRENT), UNSET);
+            Setting.ofFeature(
+                    "hold_feature_level", ValueKind.integers(UNSET, FeatureLevel.CURRENT), UNSET);
 
     /// The release that this node announces. Without the setting, it repeats the hold that the cluster has.
     ///
@@ -40,9 +41,14 @@ public final class UpgradeHold implements Feature {
 
     @Override
     public void addCommands(AdminCommands commands) {
-        commands.get("upgradestatus", NodeUpgrade.STATUS_PATH, "Print each node's release, and whether an upgrade is held.")
+        commands.get(
+                        "upgradestatus",
+                        NodeUpgrade.STATUS_PATH,
+                        "Print each node's release, and whether an upgrade is held.")
                 .prints(UpgradeHold::print);
-        commands.post("finalizeupgrade", NodeUpgrade.FINALIZE_PATH,
+        commands.post(
+                        "finalizeupgrade",
+                        NodeUpgrade.FINALIZE_PATH,
                         "End a held upgrade by raising the cluster's feature level.",
                         "All nodes must be up and run this release. No rollback is possible afterwards.")
                 .printsLine("%s", "summary");
@@ -56,8 +62,13 @@ public final class UpgradeHold implements Feature {
         out.println();
         out.println(row.formatted("Address", "Status", "Release", "Supports level", "Holds level"));
         for (Json.Members node : nodes) {
-            out.println(row.formatted(node.text("address"), node.text("status"), node.text("version"),
-                    node.text("supported_level"), node.get("held_level") == null ? "-" : node.text("held_level")));
+            out.println(
+                    row.formatted(
+                            node.text("address"),
+                            node.text("status"),
+                            node.text("version"),
+                            node.text("supported_level"),
+                            node.get("held_level") == null ? "-" : node.text("held_level")));
         }
     }
 }

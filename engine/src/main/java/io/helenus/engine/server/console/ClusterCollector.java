@@ -80,10 +80,15 @@ public final class ClusterCollector {
                 "/v1/nodes",
                 "Reports from every node, or from one: `compactions`, `diagnostics`, `hot_partitions`, `info`, `repair`, `requests`, `slow_queries`, `streams`, `tables`.",
                 Set.of("reports", "host_id"),
-                request -> collect(self, request.texts("reports"), request.text("host_id").orElse(null)));
+                request ->
+                        collect(
+                                self,
+                                request.texts("reports"),
+                                request.text("host_id").orElse(null)));
     }
 
-    private CompletionStage<Json> collect(Source self, List<String> reports, @Nullable String hostId) {
+    private CompletionStage<Json> collect(
+            Source self, List<String> reports, @Nullable String hostId) {
         List<String> known = Stream.of(Report.values()).map(Report::toString).toList();
         if (reports.isEmpty() || !known.containsAll(reports)) {
             throw AdminException.invalid(
@@ -133,7 +138,9 @@ public final class ClusterCollector {
                 Verb.ADMIN_READ,
                 MessagingVersion.V4,
                 StandardCharsets.UTF_8.encode(String.join(",", reports)),
-                reports.contains(Report.DIAGNOSTICS.toString()) ? DIAGNOSTICS_TIMEOUT_NANOS : TIMEOUT_NANOS,
+                reports.contains(Report.DIAGNOSTICS.toString())
+                        ? DIAGNOSTICS_TIMEOUT_NANOS
+                        : TIMEOUT_NANOS,
                 ResponseHandler.completing(
                         payload,
                         failure ->

@@ -23,11 +23,16 @@ record DiagnosticsArchive(AdminClient contact, List<Json.Members> nodes) {
     private static final String REPORT = "diagnostics";
 
     static DiagnosticsArchive of(AdminClient contact) throws AdminFailure {
-        if (contact.get("/v1/routes").objects("routes").stream().noneMatch(route -> route.text("path").equals("/v1/diagnostics"))) {
-            throw new AdminFailure("The node runs an older release; name an upgraded one with --host");
+        if (contact.get("/v1/routes").objects("routes").stream()
+                .noneMatch(route -> route.text("path").equals("/v1/diagnostics"))) {
+            throw new AdminFailure(
+                    "The node runs an older release; name an upgraded one with --host");
         }
-        return new DiagnosticsArchive(contact, contact.get("/v1/status").objects("datacenters").stream()
-                .flatMap(datacenter -> datacenter.objects("nodes").stream()).toList());
+        return new DiagnosticsArchive(
+                contact,
+                contact.get("/v1/status").objects("datacenters").stream()
+                        .flatMap(datacenter -> datacenter.objects("nodes").stream())
+                        .toList());
     }
 
     /// @return the number of nodes whose files it has
@@ -44,8 +49,11 @@ record DiagnosticsArchive(AdminClient contact, List<Json.Members> nodes) {
                     progress.println(node.text("address") + ": collected");
                 } catch (AdminFailure e) {
                     // The reason is not redacted, so it stays out of the archive.
-                    summary.append("%s: missing, status %s\n".formatted(folder, node.text("status")));
-                    progress.println(ControlCharacters.escape(node.text("address") + ": missing: " + e.getMessage()));
+                    summary.append(
+                            "%s: missing, status %s\n".formatted(folder, node.text("status")));
+                    progress.println(
+                            ControlCharacters.escape(
+                                    node.text("address") + ": missing: " + e.getMessage()));
                 }
                 progress.flush();
             }
@@ -59,14 +67,19 @@ record DiagnosticsArchive(AdminClient contact, List<Json.Members> nodes) {
     }
 
     private byte[] fetch(Json.Members node) throws AdminFailure {
-        List<Json.Members> found = contact.get("/v1/nodes", Map.of("reports", REPORT, "host_id", node.text("host_id"))).objects("nodes");
+        List<Json.Members> found =
+                contact.get("/v1/nodes", Map.of("reports", REPORT, "host_id", node.text("host_id")))
+                        .objects("nodes");
         if (found.isEmpty()) {
             throw new AdminFailure("it has left the cluster");
         }
         Json.Members response = found.getFirst();
         String zip = response.object("reports").object(REPORT).text("zip");
         if (zip.isEmpty()) {
-            throw new AdminFailure(response.get("error") == null ? "it runs an older release" : response.text("error"));
+            throw new AdminFailure(
+                    response.get("error") == null
+                            ? "it runs an older release"
+                            : response.text("error"));
         }
         return Base64.getDecoder().decode(zip);
     }

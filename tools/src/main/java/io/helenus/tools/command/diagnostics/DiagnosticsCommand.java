@@ -35,19 +35,24 @@ import picocli.CommandLine.ParameterException;
 public final class DiagnosticsCommand {
     private static final int RESPONSE_MILLIS = 60_000;
     private static final DateTimeFormatter DEFAULT_NAME =
-            DateTimeFormatter.ofPattern("'helenus-diagnostics-'yyyyMMdd-HHmmss'.zip'", Locale.ROOT).withZone(ZoneOffset.UTC);
+            DateTimeFormatter.ofPattern("'helenus-diagnostics-'yyyyMMdd-HHmmss'.zip'", Locale.ROOT)
+                    .withZone(ZoneOffset.UTC);
 
     @Mixin private ConnectionOptions connection = new ConnectionOptions();
 
-    @Option(names = {"-o", "--output"}, paramLabel = "FILE",
-            description = "The archive, which must not exist (default: helenus-diagnostics-TIME.zip).")
+    @Option(
+            names = {"-o", "--output"},
+            paramLabel = "FILE",
+            description =
+                    "The archive, which must not exist (default: helenus-diagnostics-TIME.zip).")
     private Path output = Path.of(DEFAULT_NAME.format(Instant.now()));
 
     @Option(names = "--help", usageHelp = true, description = "Print this help.")
     boolean help;
 
     /// @return the exit code
-    public static int run(List<String> arguments, PrintWriter out, PrintWriter err) throws UsageException {
+    public static int run(List<String> arguments, PrintWriter out, PrintWriter err)
+            throws UsageException {
         DiagnosticsCommand options = new DiagnosticsCommand();
         CommandLine line = new CommandLine(options).setExpandAtFiles(false).setErr(err);
         try {
@@ -86,9 +91,12 @@ public final class DiagnosticsCommand {
             Files.delete(output);
             throw e;
         }
-        out.println("Wrote %s with %s of %s nodes".formatted(output, collected, archive.nodes().size()));
+        out.println(
+                "Wrote %s with %s of %s nodes"
+                        .formatted(output, collected, archive.nodes().size()));
         if (collected < archive.nodes().size()) {
-            out.println("For a missing node, add redacted.log from its log directory to your report");
+            out.println(
+                    "For a missing node, add redacted.log from its log directory to your report");
         }
     }
 }

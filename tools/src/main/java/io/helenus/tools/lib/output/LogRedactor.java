@@ -40,19 +40,36 @@ final class LogRedactor {
     private static final int PHRASE_CHARS_MIN = 6;
 
     /// Those of SLF4J, `String.format` and compiled concatenations.
-    private static final Pattern PLACEHOLDER = Pattern.compile("\\{}|%[-,.$\\d]*[a-z]|[\\x01\\x02]");
+    private static final Pattern PLACEHOLDER =
+            Pattern.compile("\\{}|%[-,.$\\d]*[a-z]|[\\x01\\x02]");
 
     /// The operating system's errors, which no class has as constants.
-    private static final List<String> SYSTEM_ERRORS = List.of(
-            "Address already in use", "Broken pipe", "Cannot allocate memory", "Connection refused", "Connection reset", "Connection timed out",
-            "Input/output error", "No route to host", "No space left on device", "No such file or directory", "Permission denied",
-            "Read-only file system", "Too many open files");
+    private static final List<String> SYSTEM_ERRORS =
+            List.of(
+                    "Address already in use",
+                    "Broken pipe",
+                    "Cannot allocate memory",
+                    "Connection refused",
+                    "Connection reset",
+                    "Connection timed out",
+                    "Input/output error",
+                    "No route to host",
+                    "No space left on device",
+                    "No such file or directory",
+                    "Permission denied",
+                    "Read-only file system",
+                    "Too many open files");
 
     private record Constants(List<String> whole, List<String> phrases) {
         static Constants of(String className) {
             List<String> whole = StringConstants.of(className);
-            return new Constants(whole, whole.stream().flatMap(PLACEHOLDER::splitAsStream)
-                    .filter(phrase -> phrase.length() >= PHRASE_CHARS_MIN && phrase.contains(" ")).toList());
+            return new Constants(
+                    whole,
+                    whole.stream()
+                            .flatMap(PLACEHOLDER::splitAsStream)
+                            .filter(phrase ->
+                                    phrase.length() >= PHRASE_CHARS_MIN && phrase.contains(" "))
+                            .toList());
         }
     }
 
@@ -61,18 +78,30 @@ final class LogRedactor {
     String format(ILoggingEvent event) {
         List<StackTraceElement> callers = List.of(event.getCallerData());
         StringBuilder out = new StringBuilder();
-        out.append("%s %-5s [%s] %s: %s\n".formatted(
-                Instant.ofEpochMilli(event.getTimeStamp()),
-                event.getLevel(),
-                ControlCharacters.escape(event.getThreadName()),
-                callers.isEmpty() ? event.getLoggerName() : callers.getFirst().getFileName() + ":" + callers.getFirst().getLineNumber(),
-                ControlCharacters.escape(message(event, callers))));
+        out.append(
+                "%s %-5s [%s] %s: %s\n"
+                        .formatted(
+                                Instant.ofEpochMilli(event.getTimeStamp()),
+                                event.getLevel(),
+                                ControlCharacters.escape(event.getThreadName()),
+                                callers.isEmpty()
+                                        ? event.getLoggerName()
+                                        : callers.getFirst().getFileName()
+                                                + ":"
+                                                + callers.getFirst().getLineNumber(),
+                                ControlCharacters.escape(message(event, callers))));
         IThrowableProxy thrown = event.getThrowableProxy();
         for (int depth = 0; thrown != null && depth < CAUSES_MAX; depth++) {
-            List<StackTraceElement> frames = Stream.of(thrown.getStackTraceElementProxyArray())
-                    .limit(FRAMES_MAX).map(StackTraceElementProxy::getStackTraceElement).toList();
-            out.append(depth == 0 ? "" : "Caused by: ").append(thrown.getClassName()).append(": ")
-                    .append(phrases(Objects.requireNonNullElse(thrown.getMessage(), ""), frames)).append('\n');
+            List<StackTraceElement> frames =
+                    Stream.of(thrown.getStackTraceElementProxyArray())
+                            .limit(FRAMES_MAX)
+                            .map(StackTraceElementProxy::getStackTraceElement)
+                            .toList();
+            out.append(depth == 0 ? "" : "Caused by: ")
+                    .append(thrown.getClassName())
+                    .append(": ")
+                    .append(phrases(Objects.requireNonNullElse(thrown.getMessage(), ""), frames))
+                    .append('\n');
             frames.forEach(frame -> out.append("\tat ").append(frame).append('\n'));
             thrown = thrown.getCause();
         }
@@ -85,8 +114,11 @@ final class LogRedactor {
             return phrases(String.valueOf(event.getFormattedMessage()), callers);
         }
         Object[] arguments = event.getArgumentArray();
-        return arguments == null ? template : MessageFormatter.basicArrayFormat(template,
-                Stream.of(arguments).map(each -> argument(each, callers)).toArray());
+        return arguments == null
+                ? template
+                : MessageFormatter.basicArrayFormat(
+                        template,
+                        Stream.of(arguments).map(each -> argument(each, callers)).toArray());
     }
 
     /// Other objects are not even printed, because their threads may have changed them since.
@@ -94,7 +126,13 @@ final class LogRedactor {
         return switch (value) {
             case null -> "null";
             case Number _, Boolean _, Enum<?> _, Duration _, Instant _, UUID _ -> value.toString();
-            case InetAddress _, InetSocketAddress _, Endpoint _, Member _, ClusterNode _, ReplicaNode _ -> value.toString();
+            case InetAddress _,
+                    InetSocketAddress _,
+                    Endpoint _,
+                    Member _,
+                    ClusterNode _,
+                    ReplicaNode _ ->
+                    value.toString();
             case TableSchema _, TableStore _, TableName _ -> value.toString();
             case String _, UserText _ -> phrases(value.toString(), callers);
             case Throwable thrown -> thrown.getClass().getName();
@@ -106,9 +144,13 @@ final class LogRedactor {
         String text = whole.substring(0, Math.min(whole.length(), TEXT_CHARS_MAX));
         BitSet kept = new BitSet();
         if (text.contains(" ")) {
-            Stream.concat(SYSTEM_ERRORS.stream(), constants(frames).flatMap(each -> each.phrases().stream()))
+            Stream.concat(
+                            SYSTEM_ERRORS.stream(),
+                            constants(frames).flatMap(each -> each.phrases().stream()))
                     .forEach(phrase -> {
-                        for (int at = text.indexOf(phrase); at >= 0; at = text.indexOf(phrase, at + 1)) {
+                        for (int at = text.indexOf(phrase);
+                                at >= 0;
+                                at = text.indexOf(phrase, at + 1)) {
                             kept.set(at, at + phrase.length());
                         }
                     });

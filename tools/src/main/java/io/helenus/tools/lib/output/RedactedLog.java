@@ -90,7 +90,11 @@ public final class RedactedLog extends AppenderBase<ILoggingEvent> {
         boolean isFull = fileChars + entry.length() > 2L * CHARS_MAX;
         String text = isFull ? recent() : entry;
         fileChars = (isFull ? 0 : fileChars) + text.length();
-        Path _ = Files.writeString(file, text, StandardOpenOption.CREATE,
-                isFull ? StandardOpenOption.TRUNCATE_EXISTING : StandardOpenOption.APPEND);
+        Path _ =
+                Files.writeString(
+                        file,
+                        text,
+                        StandardOpenOption.CREATE,
+                        isFull ? StandardOpenOption.TRUNCATE_EXISTING : StandardOpenOption.APPEND);
     }
 }

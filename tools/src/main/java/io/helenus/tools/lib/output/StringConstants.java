@@ -20,8 +20,12 @@ final class StringConstants {
 
     /// Empty if the class has no readable file, as a user-defined function has none.
     static List<String> of(String className) {
-        try (InputStream file = StringConstants.class.getResourceAsStream("/" + className.replace('.', '/') + ".class")) {
-            return file == null ? List.of() : read(new DataInputStream(new ByteArrayInputStream(file.readAllBytes())));
+        try (InputStream file =
+                StringConstants.class.getResourceAsStream(
+                        "/" + className.replace('.', '/') + ".class")) {
+            return file == null
+                    ? List.of()
+                    : read(new DataInputStream(new ByteArrayInputStream(file.readAllBytes())));
         } catch (IOException _) {
             return List.of();
         }

@@ -36,13 +36,25 @@ class RedactedLogTest {
         logger.info("Partition {} has {} bytes after {}", secret, 12, Duration.ofSeconds(1));
         logger.warn("Concatenated with " + secret + " in the template");
         logger.warn("{}", "Formatted with %s and the number %d".formatted(secret, 987_654_321));
-        logger.info("Objects {} {} {} {}", List.of(secret), URI.create("s3://" + secret), Path.of(secret), UserText.statement(secret));
-        logger.error("Failed", new IllegalStateException("Invalid value " + secret, new IOException(secret)));
+        logger.info(
+                "Objects {} {} {} {}",
+                List.of(secret),
+                URI.create("s3://" + secret),
+                Path.of(secret),
+                UserText.statement(secret));
+        logger.error(
+                "Failed",
+                new IllegalStateException("Invalid value " + secret, new IOException(secret)));
 
         assertThat(log.recent())
                 .doesNotContain(secret, "987654321")
-                .contains("RedactedLogTest.java:", "Partition ? has 12 bytes after PT1S\n", "Concatenated with ? in the template\n",
-                        "Formatted with ? and the number ?\n", "Objects ? ? ? ?\n", "IllegalStateException: Invalid value ?\n\tat ",
+                .contains(
+                        "RedactedLogTest.java:",
+                        "Partition ? has 12 bytes after PT1S\n",
+                        "Concatenated with ? in the template\n",
+                        "Formatted with ? and the number ?\n",
+                        "Objects ? ? ? ?\n",
+                        "IllegalStateException: Invalid value ?\n\tat ",
                         "Caused by: java.io.IOException: ?\n");
     }
 
@@ -55,8 +67,12 @@ class RedactedLogTest {
         RedactedLog log = start(directory);
         logger.info("Restarted");
 
-        assertThat(log.recent()).containsSubsequence("Event 499\n", "Restarted").hasSizeBetween(RedactedLog.CHARS_MAX / 2, RedactedLog.CHARS_MAX);
-        assertThat(Files.size(directory.resolve("redacted.log"))).isLessThanOrEqualTo(2L * RedactedLog.CHARS_MAX);
+        assertThat(log.recent())
+                .contains("Event 499\n")
+                .endsWith("Restarted\n")
+                .hasSizeBetween(RedactedLog.CHARS_MAX / 2, RedactedLog.CHARS_MAX);
+        assertThat(Files.size(directory.resolve("redacted.log")))
+                .isLessThanOrEqualTo(2L * RedactedLog.CHARS_MAX);
     }
 
     @Test

@@ -56,11 +56,13 @@ final class HeldUpgradeTest {
         restart(script, script.node(0), NEW, UNSET);
         restart(script, script.node(1), NEW, UNSET);
         assertState(script, "in_progress", FeatureLevel.SEVEN);
-        assertThat(script.scenario.admin.post(script.node(0), FINALIZE).error()).contains("409", last.address(), "older release");
+        assertThat(script.scenario.admin.post(script.node(0), FINALIZE).error())
+                .contains("409", last.address(), "older release");
 
         restart(script, last, NEW, FeatureLevel.SEVEN);
         script.stop(last);
-        assertThat(script.scenario.admin.post(script.node(0), FINALIZE).error()).contains("409", last.address(), "is down");
+        assertThat(script.scenario.admin.post(script.node(0), FINALIZE).error())
+                .contains("409", last.address(), "is down");
         script.startAll();
         assertState(script, "held", FeatureLevel.SEVEN);
 
