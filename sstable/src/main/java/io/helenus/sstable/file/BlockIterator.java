@@ -5,6 +5,7 @@ import io.helenus.sstable.model.CpuCache;
 import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowKeys;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /// Iterates over the items of one block in either direction, and seeks to keys. Used for data blocks, index pages and
 /// the root. Allocates nothing once its buffers have grown. Reusable; not thread-safe.
@@ -412,13 +413,9 @@ final class BlockIterator {
             return false;
         }
         inForceBefore(restart);
-        unpack(restart);
-        int index = 0;
-        while (index + 1 < windowCount && compareWindow(index + 1, target, offset, length) < 0) {
-            index++;
-        }
-        show(index);
-        inForceUpTo(index);
+        unpack(restart, target, offset, length);
+        show(windowCount - 1);
+        inForceUpTo(windowCount - 1);
         return true;
     }
 
@@ -445,11 +442,6 @@ final class BlockIterator {
         return true;
     }
 
-    private int compareWindow(int index, byte[] target, int offset, int length) {
-        int at = index * WINDOW_FIELDS;
-        return RowKeys.compare(windowKeys, window[at], window[at + 1], target, offset, length);
-    }
-
     private void inForceUpTo(int index) {
         for (int i = index; i >= 0; i--) {
             int at = i * WINDOW_FIELDS;
@@ -474,8 +466,12 @@ final class BlockIterator {
         valueLength = window[at + 4];
     }
 
-    /// Unpacks the items from one restart up to the next.
     private void unpack(int restart) {
+        unpack(restart, null, 0, 0);
+    }
+
+    /// Unpacks the items from one restart up to the next, or up to a target that is after the restart's key.
+    private void unpack(int restart, byte @Nullable [] target, int offset, int length) {
         int itemAt = view.restart(restart);
         int end = restart + 1 < view.restartCount ? view.restart(restart + 1) : view.itemsEnd;
         if (end <= itemAt) {
@@ -485,12 +481,16 @@ final class BlockIterator {
         cpu.prefetch(view.bytes, itemAt, itemAt + Math.min(end - itemAt, PREFETCHED_BYTES_MAX));
         windowRestart = restart;
         windowCount = 0;
+        matched = 0;
         int keysEnd = 0;
         int lastStart = 0;
         int lastLength = 0;
         while (itemAt < end) {
             lastKeyLength = lastLength;
             int at = checkedHead(itemAt);
+            if (target != null && order(at, target, offset, length) >= 0 && windowCount > 0) {
+                break;
+            }
             ensureWindow(keysEnd);
             System.arraycopy(windowKeys, lastStart, windowKeys, keysEnd, shared);
             ByteWriter.copyToEnd(view.bytes, at, windowKeys, keysEnd + shared, keyLength - shared);

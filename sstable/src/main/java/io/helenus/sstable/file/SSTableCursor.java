@@ -44,6 +44,9 @@ public final class SSTableCursor extends AbstractCursor {
     /// Leading bytes that the last key compared with the end has in common with it.
     private int endShared;
 
+    /// In reverse: whether the range ends in the data block. The keys of other blocks need not be compared with `start`.
+    private boolean isStartInBlock;
+
     /// Whether the data block is a stub; see [DeferredValues].
     private boolean isStub;
 
@@ -357,9 +360,7 @@ public final class SSTableCursor extends AbstractCursor {
     }
 
     private Kind previousBlock() {
-        boolean startsHere =
-                start.length() > 0 && page.compareKey(start.array(), 0, start.length()) <= 0;
-        if (startsHere) {
+        if (isStartInBlock) {
             return endInForce();
         }
         if (!page.previous()) {
@@ -375,7 +376,7 @@ public final class SSTableCursor extends AbstractCursor {
     }
 
     private Kind landReverse() {
-        if (start.length() > 0 && data.compareKey(start.array(), 0, start.length()) < 0) {
+        if (isStartInBlock && data.compareKey(start.array(), 0, start.length()) < 0) {
             return endInForce();
         }
         if (data.code == SSTableFormat.CODE_BOUNDARY || kind == Kind.BOUNDARY) {
@@ -413,6 +414,7 @@ public final class SSTableCursor extends AbstractCursor {
         page.readPageEntry();
         load(data, dataFetcher, page.childOffset, page.childLength);
         data.reset(page.childTimestamp, page.childTime);
+        isStartInBlock = reverse && start.length() > 0 && page.compareKey(start.array(), 0, start.length()) <= 0;
     }
 
     private void load(BlockIterator target, BlockFetcher fetcher, long offset, int length) {
