@@ -21,6 +21,7 @@ import io.helenus.engine.replication.paxos.PaxosStatistics;
 import io.helenus.engine.replication.paxos.RegisterWatchList;
 import io.helenus.engine.replication.paxos.StandingPromises;
 import io.helenus.engine.replication.ratelimit.PartitionRateLimiter;
+import io.helenus.engine.replication.replica.ConditionalResponses;
 import io.helenus.engine.replication.replica.CounterClock;
 import io.helenus.engine.replication.replica.PartitionLocks;
 import io.helenus.engine.replication.replica.RecoveryGate;
@@ -245,6 +246,7 @@ final class CoordinatorComponents {
                 admission,
                 writes,
                 reader,
+                new ConditionalResponses(environment.nanoTime(), environment.timer()),
                 new ReplicaServer.Protocols(
                         request ->
                                 recoveryGate.leadIncrement(() -> replicatedCounters.serve(request)),

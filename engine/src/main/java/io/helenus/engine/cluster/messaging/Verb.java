@@ -32,6 +32,9 @@ public enum Verb {
     TRACED(10, false, Duration.ofSeconds(10)),
     /// What [#READ] would answer, in short.
     READ_DIGEST(12, false, Duration.ofSeconds(10)),
+    /// Since version 9: the hash that a [#READ] has announced; one-way, see
+    /// [io.helenus.engine.replication.replica.protocol.ReadCondition].
+    READ_HASH(13, false, Duration.ofSeconds(1)),
     /// Since version 6: reads a change log; see [io.helenus.engine.replication.changefeed.read].
     READ_CHANGES(98, false, Duration.ofSeconds(10)),
     /// Since version 3: fsync everything acknowledged so far; see `DurabilityBarrier` in the coordinator.

@@ -148,6 +148,7 @@ public final class ClusterReplicas {
                 member,
                 member.hostId().equals(self),
                 member.location().dataCenter().equals(location.dataCenter()),
+                member.location().equals(location),
                 up.contains(member.endpoint()));
     }
 

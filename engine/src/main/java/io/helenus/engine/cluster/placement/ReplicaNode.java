@@ -11,14 +11,16 @@ public final class ReplicaNode {
     private final Member member;
     private final boolean isSelf;
     private final boolean isInLocalDatacenter;
+    private final boolean isInLocalRack;
     private volatile boolean up;
     private volatile boolean rejectsWrites;
 
     /// @param isSelf whether it is this node
-    public ReplicaNode(Member member, boolean isSelf, boolean isInLocalDatacenter, boolean up) {
+    public ReplicaNode(Member member, boolean isSelf, boolean isInLocalDatacenter, boolean isInLocalRack, boolean up) {
         this.member = member;
         this.isSelf = isSelf;
         this.isInLocalDatacenter = isInLocalDatacenter;
+        this.isInLocalRack = isInLocalRack;
         this.up = up;
     }
 
@@ -44,6 +46,10 @@ public final class ReplicaNode {
 
     public boolean isInLocalDatacenter() {
         return isInLocalDatacenter;
+    }
+
+    public boolean isInLocalRack() {
+        return isInLocalRack;
     }
 
     /// Whether gossip has heard of it lately.

@@ -106,7 +106,7 @@ public final class EarlyCommit implements ResponseHandler {
                 Arrays.copyOfRange(bytes, READ_AT, commitAt),
                 new ReplicaReader.Requester() {
                     @Override
-                    public void answered(ByteWriter response) {
+                    public void responded(ByteWriter response) {
                         Proposal accepted =
                                 PaxosMessage.decodeAnswer(response.toArray()).state().accepted();
                         if (accepted != null && accepted.ballot().equals(Ballot.read(bytes, 0))) {

@@ -508,7 +508,7 @@ public final class PaxosAcceptor {
                 return;
             }
             WithRows reading = new WithRows();
-            ranges.ask(rows, reading);
+            ranges.read(rows, reading);
             if ((keepsLock || question.ballot().isNone()) && !reading.hasResponded.get()) {
                 timer.after(ROWS_NANOS_MAX, () -> reading.respondOnce(null));
             }
@@ -516,7 +516,7 @@ public final class PaxosAcceptor {
 
         private void respond(@Nullable ByteWriter rows) {
             turn.end();
-            asker.answered(PaxosMessage.answer(answer, rows));
+            asker.responded(PaxosMessage.answer(answer, rows));
         }
 
         /// A promise is valid without its rows; the coordinator then reads them at quorum.
@@ -530,7 +530,7 @@ public final class PaxosAcceptor {
             }
 
             @Override
-            public void answered(ByteWriter rows) {
+            public void responded(ByteWriter rows) {
                 respondOnce(rows.length() > question.responseBytesMax() ? null : rows);
             }
 

@@ -216,7 +216,7 @@ public final class PaxosRequest {
                         keptSeconds,
                         partition,
                         proposer.ballot(),
-                        reader == null ? null : reader.question());
+                        reader == null ? null : reader.encodedRequest());
         parts.statistics().add(Event.PREPARE);
         PaxosRound round = ask(question, false, required);
         steps.when(round::isOver, () -> promised(round, reading, reader));

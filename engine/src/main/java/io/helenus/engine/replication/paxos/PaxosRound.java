@@ -269,7 +269,7 @@ final class PaxosRound
     }
 
     @Override
-    public void answered(ByteWriter answer) {
+    public void responded(ByteWriter answer) {
         take(null, answer.toArray());
     }
 
@@ -399,7 +399,7 @@ final class PaxosRound
         for (int i = 0; i < count; i++) {
             byte[] rows = answers.get(i).rows();
             if (rows != null) {
-                reader.hear(answered.get(i), rows);
+                reader.addResponse(answered.get(i), rows);
             }
         }
         return reader.hasEnough();

@@ -427,7 +427,7 @@ public final class RegisterRequest {
                         : new ReplicaReadMerger(calls, wanted, level, session.waiter());
         ReadRound reader = merger == null ? null : merger.unasked();
         byte[] message =
-                rounds.prepare(proposer.ballot(), reader == null ? null : reader.question());
+                rounds.prepare(proposer.ballot(), reader == null ? null : reader.encodedRequest());
         count(PaxosStatistics.Event.PREPARE);
         PaxosRound round = send(message, false);
         when(round::isOver, () -> promised(round, merger, reader));

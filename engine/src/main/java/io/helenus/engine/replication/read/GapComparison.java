@@ -21,7 +21,7 @@ final class GapComparison {
 
     private GapComparison(ReadRound.Result result) {
         agreed = result;
-        int sections = result.answers().stream().mapToInt(ReadResponse::sections).min().orElse(0);
+        int sections = result.responses().stream().mapToInt(ReadResponse::sections).min().orElse(0);
         for (int section = 0; section < sections; section++) {
             compare(section);
         }
@@ -29,7 +29,7 @@ final class GapComparison {
 
     /// @return null if the responses have no gaps, or are identical
     static @Nullable GapComparison of(ReadRound.Result result) {
-        List<ReadResponse> responses = result.answers();
+        List<ReadResponse> responses = result.responses();
         for (int i = 0; i < responses.size(); i++) {
             if (responses.get(i).hasGaps()) {
                 return responses.stream().allMatch(responses.get(i)::isSame)
@@ -60,9 +60,9 @@ final class GapComparison {
     }
 
     private void compare(int section) {
-        byte[] partition = agreed.question().ranges().get(section).start;
+        byte[] partition = agreed.request().ranges().get(section).start;
         List<List<Digest>> digests =
-                agreed.answers().stream().map(each -> each.gaps(section)).toList();
+                agreed.responses().stream().map(each -> each.gaps(section)).toList();
         int common = 0;
         while (allAgree(digests, common)) {
             common++;
@@ -88,15 +88,15 @@ final class GapComparison {
     }
 
     private ReadRound.Result endingAt(int section, byte[] key) {
-        KeyRange range = agreed.question().ranges().get(section);
+        KeyRange range = agreed.request().ranges().get(section);
         List<ReadResponse> shortened = new ArrayList<>();
-        for (ReadResponse response : agreed.answers()) {
+        for (ReadResponse response : agreed.responses()) {
             byte[] rest = response.rest(section);
             boolean isLonger =
                     rest == null
                             || Arrays.compareUnsigned(rest, key) * (range.reversed ? -1 : 1) > 0;
             shortened.add(isLonger ? response.withRest(section, key) : response);
         }
-        return new ReadRound.Result(agreed.question(), shortened, agreed.from());
+        return new ReadRound.Result(agreed.request(), shortened, agreed.from());
     }
 }

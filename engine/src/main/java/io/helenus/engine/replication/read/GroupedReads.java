@@ -25,7 +25,7 @@ final class GroupedReads {
         /// For how many of the read's ranges every replica has responded; a response may end early.
         int sections() {
             int sections = read.ranges().size();
-            for (ReadResponse answer : response.get().answers()) {
+            for (ReadResponse answer : response.get().responses()) {
                 sections = Math.min(sections, answer.sections() - firstSection);
             }
             return Math.max(0, sections);

@@ -4,6 +4,7 @@ import io.helenus.engine.cluster.messaging.ResponseHandler;
 import io.helenus.engine.cluster.placement.LatencySample;
 import io.helenus.engine.cluster.placement.ReplicaNode;
 import io.helenus.engine.replication.replica.ReplicaReader;
+import io.helenus.engine.replication.replica.protocol.ReadCondition;
 import io.helenus.engine.replication.replica.protocol.ReadRequest;
 import io.helenus.engine.replication.replica.protocol.RequestDroppedException;
 import io.helenus.engine.replication.request.ReplicaClient;
@@ -13,17 +14,17 @@ import io.helenus.sstable.model.ByteWriter;
 /// would make the client wait for a read repair of that replica. Any thread.
 record MirroredRead(LatencySample sample) implements ReplicaReader.Requester {
     /// Sends the copy, unless the replica has enough of them outstanding.
-    static void send(ReplicaClient calls, ReplicaNode node, ReadRequest read, long nowNanos) {
+    static void send(ReplicaClient calls, ReplicaNode node, ReadRequest read, ReadCondition condition, long nowNanos) {
         LatencySample sample = calls.slowReplicas().mirrorRead(node, nowNanos);
         if (sample == null) {
             return;
         }
         ReadRequest copy = calls.adapt(read, node);
         if (node.isSelf()) {
-            calls.readHere(copy, new MirroredRead(sample));
+            calls.readLocally(copy, new MirroredRead(sample));
         } else {
             ResponseHandler handler = ResponseHandler.of(_ -> sample.completed(), sample::failed);
-            calls.read(node, copy, calls.timeoutNanos(copy), handler);
+            calls.read(node, copy, condition, calls.timeoutNanos(copy), handler);
         }
     }
 
@@ -37,7 +38,7 @@ record MirroredRead(LatencySample sample) implements ReplicaReader.Requester {
     }
 
     @Override
-    public void answered(ByteWriter answer) {
+    public void responded(ByteWriter response) {
         sample.completed();
     }
 

@@ -14,11 +14,11 @@ import io.helenus.engine.cluster.placement.SpeculativeRetryDelay;
 import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.replication.replica.ReplicaReader;
+import io.helenus.engine.replication.replica.protocol.ReadCondition;
 import io.helenus.engine.replication.replica.protocol.ReadRequest;
 import io.helenus.engine.replication.replica.protocol.ReadResponse;
 import io.helenus.engine.replication.replica.protocol.ReplicaFailedException;
 import io.helenus.engine.replication.replica.protocol.ReplicaFormatException;
-import io.helenus.engine.replication.replica.protocol.SSTableTrailer;
 import io.helenus.engine.replication.request.ReplicaClient;
 import io.helenus.engine.replication.request.RequestDeadline;
 import io.helenus.engine.replication.request.ResponseWaiter;
@@ -29,6 +29,7 @@ import io.helenus.sstable.model.ByteWriter;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,40 +39,40 @@ import org.jspecify.annotations.Nullable;
 /// replaces each replica that fails, and adds others by speculative retry. The thread of the request starts it; responses
 /// arrive on any thread.
 public final class ReadRound implements SpeculativeRetryTimer.Retryable {
-    /// What came.
+    /// The responses of a round.
     ///
-    /// @param from who has sent the answers, in their order
-    public record Result(ReadRequest question, List<ReadResponse> answers, List<ReplicaNode> from) {
+    /// @param from the replica of each response
+    public record Result(ReadRequest request, List<ReadResponse> responses, List<ReplicaNode> from) {
         public Result {
-            answers = List.copyOf(answers);
+            responses = List.copyOf(responses);
             from = List.copyOf(from);
         }
 
         /// Whether all responses have the same bytes for a range, so that any of them equals their merge.
         boolean isIdentical(int section) {
             boolean isSame = true;
-            for (int i = 1; isSame && i < answers.size(); i++) {
-                isSame = answers.getFirst().isSame(answers.get(i), section);
+            for (int i = 1; isSame && i < responses.size(); i++) {
+                isSame = responses.getFirst().isSame(responses.get(i), section);
             }
             return isSame;
         }
 
-        /// If an answer to a range ends at a key within a row, how many bytes of it are the key of the row; else 0.
+        /// If a response to a range ends at a key within a row, how many bytes of it are the key of the row; else 0.
         int rowBytesAt(int section, byte[] key) {
-            for (ReadResponse answer : answers) {
-                if (answer.restRowBytes(section) > 0 && Arrays.equals(key, answer.rest(section))) {
-                    return answer.restRowBytes(section);
+            for (ReadResponse response : responses) {
+                if (response.restRowBytes(section) > 0 && Arrays.equals(key, response.rest(section))) {
+                    return response.restRowBytes(section);
                 }
             }
             return 0;
         }
     }
 
-    private final ReplicaClient calls;
+    private final ReplicaClient client;
     private final SlowReplicas slow;
     private final KeyspaceReplicas keyspace;
     private final ReplicaSet replicas;
-    private final ReadRequest question;
+    private final ReadRequest request;
     private final ConsistencyLevel level;
     private final int required;
     private final ResponseWaiter waiting;
@@ -81,15 +82,14 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
     private final long begunNanos;
     private final @Nullable Trace trace = Trace.current();
     private final @Nullable ScheduledLevel serviceLevel = ScheduledLevel.current();
-    private final boolean[] asked;
-    private final boolean[] silent; // asked, and has said nothing yet
-    private final List<ReadResponse> answers = new ArrayList<>(); // guarded by this, as the rest
-    private final List<ReplicaNode> answered = new ArrayList<>();
+    private final ResponseDecoder decoder = new ResponseDecoder();
+    private final ReferenceResponse reference;
+    private final boolean[] isSent;
+    private final boolean[] isOutstanding; // by replica, like isSent
+    private final List<ReadResponse> responses = new ArrayList<>(); // guarded by this, as the rest
+    private final List<ReplicaNode> responders = new ArrayList<>();
     private final Map<ReplicaNode, RuntimeException> failures = new LinkedHashMap<>();
-    private int open;
-    private boolean hasOmissions;
-    private @Nullable Long filterDigest;
-    private boolean differInFilteredRows;
+    private int outstanding;
     private boolean awaitsEachQuorum;
     private @Nullable ReadProfile profile;
     private SpeculativeRetryTimer.@Nullable Watch watch;
@@ -97,28 +97,29 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
     /// @param replicas that have all the ranges
     /// @param retryNanos see [SpeculativeRetryDelay]
     ReadRound(
-            ReplicaClient calls,
+            ReplicaClient client,
             KeyspaceReplicas keyspace,
             ReplicaSet replicas,
-            ReadRequest question,
+            ReadRequest request,
             ConsistencyLevel level,
             long retryNanos,
             ResponseWaiter waiting) {
-        this.calls = calls;
-        slow = calls.slowReplicas();
+        this.client = client;
+        slow = client.slowReplicas();
         this.keyspace = keyspace;
         this.replicas = replicas;
-        this.question = question;
+        this.request = request;
         this.level = level;
         this.waiting = waiting;
         required = keyspace.required(level);
+        reference = new ReferenceResponse(client, request);
 
         RequestDeadline deadline = RequestDeadline.current();
-        timeoutNanos = deadline == null ? calls.timeoutNanos(question) : deadline.requireTimeLeft();
+        timeoutNanos = deadline == null ? client.timeoutNanos(request) : deadline.requireTimeLeft();
         this.retryNanos = retryNanos;
-        begunNanos = calls.lateAnswers().nanoTime();
-        asked = new boolean[replicas.size()];
-        silent = new boolean[replicas.size()];
+        begunNanos = client.lateAnswers().nanoTime();
+        isSent = new boolean[replicas.size()];
+        isOutstanding = new boolean[replicas.size()];
     }
 
     /// Adds each response to a profile, if there is one. Before [#begin].
@@ -137,17 +138,17 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
     void begin() {
         keyspace.requireAlive(replicas, level);
         if (awaitsEachQuorum) {
-            askAll();
+            sendToAll();
             return;
         }
         int wanted = required;
         if (level == ConsistencyLevel.EACH_QUORUM) {
-            wanted -= askQuorums();
+            wanted -= sendToQuorums();
         }
         for (int i = 0; i < wanted; i++) {
-            if (!askNext(null, begunNanos)) {
+            if (!sendToNext(null, begunNanos)) {
                 if (hasFailures()) {
-                    return; // one has failed at once, and the last was asked in its place
+                    return; // a replica has failed at once, and the last one has replaced it
                 }
                 throw KeyspaceReplicas.unavailable(level, required, required - wanted + i);
             }
@@ -155,44 +156,44 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
         if (retryNanos == 0) {
             retrySpeculatively();
         } else if (retryNanos != SpeculativeRetryDelay.NEVER && required < replicas.size()) {
-            watch = calls.lateAnswers().watch(this, begunNanos, retryNanos);
+            watch = client.lateAnswers().watch(this, begunNanos, retryNanos);
         }
         mirrorToSlowReplicas();
     }
 
     private boolean isScan() {
-        return question.ranges().getFirst().isScan();
+        return request.ranges().getFirst().isScan();
     }
 
     /// A speculative retry may race with this, and then only costs the replica a second read.
     private void mirrorToSlowReplicas() {
         for (int i = 0; i < replicas.size(); i++) {
             ReplicaNode node = replicas.get(i);
-            if (!asked[i]
+            if (!isSent[i]
                     && node.isUp()
                     && node.countsFor(level)
                     && slow.isSlow(node, begunNanos)
                     && !isScan()) {
-                MirroredRead.send(calls, node, question, begunNanos);
+                MirroredRead.send(client, node, request, reference.currentCondition(), begunNanos);
             }
         }
     }
 
-    private void askAll() {
+    private void sendToAll() {
         for (int i = 0; i < replicas.size(); i++) {
-            boolean _ = askNext(null, begunNanos);
+            boolean _ = sendToNext(null, begunNanos);
         }
         long nanos =
                 Math.min(
-                        SpeculativeRetryDelay.stalled(calls.timeoutNanos(question)),
+                        SpeculativeRetryDelay.stalled(client.timeoutNanos(request)),
                         timeoutNanos / 2);
-        watch = calls.lateAnswers().watch(this, begunNanos, nanos);
+        watch = client.lateAnswers().watch(this, begunNanos, nanos);
     }
 
     /// Whether a response is outstanding from a data centre that lacks its quorum. With the lock.
     private boolean isQuorumOutstanding() {
-        for (int i = 0; awaitsEachQuorum && i < silent.length; i++) {
-            if (silent[i] && lacksQuorum(replicas.get(i))) {
+        for (int i = 0; awaitsEachQuorum && i < isOutstanding.length; i++) {
+            if (isOutstanding[i] && lacksQuorum(replicas.get(i))) {
                 return true;
             }
         }
@@ -207,39 +208,39 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
         return replicas;
     }
 
-    /// For who asks another way.
-    public byte[] question() {
-        ByteBuffer payload = question.encode();
+    /// The request, for a Paxos prepare that carries it.
+    public byte[] encodedRequest() {
+        ByteBuffer payload = request.encode();
         byte[] bytes = new byte[payload.remaining()];
         payload.get(bytes);
         return bytes;
     }
 
-    /// Takes an answer that has come another way, in a round that was not begun.
+    /// Adds a response that a Paxos promise has carried, to a round that was not begun.
     ///
-    /// @param from null for this node; of no use if it is about to become a replica
-    public void hear(@Nullable Endpoint from, byte[] answer) {
+    /// @param from null for this node; a pending replica's response is ignored
+    public void addResponse(@Nullable Endpoint from, byte[] response) {
         for (int i = 0; i < replicas.size(); i++) {
             ReplicaNode node = replicas.get(i);
             if (from == null ? node.isSelf() : node.endpoint().equals(from)) {
                 synchronized (this) {
-                    open++;
+                    outstanding++;
                 }
-                new SentRequest(i, begunNanos, question).receive(answer, answer.length);
+                new SentRequest(i, begunNanos, request).receive(response, response.length);
                 return;
             }
         }
     }
 
     public synchronized boolean hasEnough() {
-        return failures.isEmpty() && answers.size() >= required;
+        return failures.isEmpty() && responses.size() >= required;
     }
 
     synchronized boolean hasIdenticalResponses() {
-        return hasEnough() && answers.stream().skip(1).allMatch(answers.getFirst()::isSame);
+        return hasEnough() && responses.stream().skip(1).allMatch(responses.getFirst()::isSame);
     }
 
-    /// Asks one more, unless enough have answered.
+    /// Starts a speculative retry, unless enough replicas have responded.
     @Override
     public void isLate() {
         if (stopAwaitingEachQuorum()) {
@@ -259,32 +260,32 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
     }
 
     private void retrySpeculatively() {
-        long now = calls.lateAnswers().nanoTime();
+        long now = client.lateAnswers().nanoTime();
         synchronized (this) {
             if (isOver()) {
                 return;
             }
-            for (int i = 0; i < silent.length; i++) {
-                if (silent[i] && retryNanos > 0) {
+            for (int i = 0; i < isOutstanding.length; i++) {
+                if (isOutstanding[i] && retryNanos > 0) {
                     slow.recordRead(replicas.get(i), now - begunNanos, now);
                 }
             }
         }
         if (trace == null) {
-            askAnother(now);
+            sendToAnother(now);
             return;
         }
         trace.add("Speculative retry: reading from one more replica");
-        trace.run(() -> askAnother(now));
+        trace.run(() -> sendToAnother(now));
     }
 
     /// More than one replica may hang, so the retry repeats while there are others.
-    private void askAnother(long nowNanos) {
-        if (askNext(null, nowNanos) && required + 1 < replicas.size()) {
+    private void sendToAnother(long nowNanos) {
+        if (sendToNext(null, nowNanos) && required + 1 < replicas.size()) {
             synchronized (this) {
                 if (!isOver()) {
                     watch =
-                            calls.lateAnswers()
+                            client.lateAnswers()
                                     .watch(
                                             this,
                                             nowNanos,
@@ -296,38 +297,39 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
         }
     }
 
-    /// @return how many were asked
-    private int askQuorums() {
+    /// Reads from a quorum of each data centre, nearest replicas first.
+    ///
+    /// @return the number of requests
+    private int sendToQuorums() {
+        Map<String, Integer> missing = new HashMap<>(keyspace.byDatacenter());
+        missing.replaceAll((_, factor) -> factor / 2 + 1);
         int count = 0;
-        for (Map.Entry<String, Integer> each : keyspace.byDatacenter().entrySet()) {
-            int missing = each.getValue() / 2 + 1;
-            // The first pass over the replicas leaves out the avoided ones.
-            for (int step = 0; step < 2 * replicas.size() && missing > 0; step++) {
-                int i = step % replicas.size();
-                ReplicaNode node = replicas.get(i);
-                if (node.isUp()
-                        && node.datacenter().equals(each.getKey())
-                        && (step >= replicas.size() || !slow.isAvoided(node, begunNanos))
-                        && claim(i)) {
-                    ask(i, begunNanos);
-                    missing--;
-                    count++;
-                }
+        // The first pass over the replicas leaves out the avoided ones.
+        for (int step = 0; step < 2 * replicas.size(); step++) {
+            int i = step % replicas.size();
+            ReplicaNode node = replicas.get(i);
+            if (node.isUp()
+                    && missing.getOrDefault(node.datacenter(), 0) > 0
+                    && (step >= replicas.size() || !slow.isAvoided(node, begunNanos))
+                    && claim(i)) {
+                send(i, begunNanos);
+                missing.merge(node.datacenter(), -1, Integer::sum);
+                count++;
             }
         }
         return count;
     }
 
-    /// Asks the nearest of those that were not asked, unless another responds much sooner.
+    /// Sends the request to the nearest remaining replica, unless another responds much sooner.
     ///
     /// @param datacenter whose replicas count; null if all do
     /// @return false if there is no other that is up
-    private boolean askNext(@Nullable String datacenter, long nowNanos) {
+    private boolean sendToNext(@Nullable String datacenter, long nowNanos) {
         int next = -1;
         synchronized (this) {
             for (int i = 0; i < replicas.size(); i++) {
                 ReplicaNode node = replicas.get(i);
-                if (asked[i]
+                if (isSent[i]
                         || !node.isUp()
                         || !node.countsFor(level)
                         || !isNeeded(node)
@@ -342,7 +344,7 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
                 return false;
             }
         }
-        ask(next, nowNanos);
+        send(next, nowNanos);
         return true;
     }
 
@@ -351,12 +353,12 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
     ///
     /// @return false if the replica was chosen before
     private synchronized boolean claim(int index) {
-        if (asked[index]) {
+        if (isSent[index]) {
             return false;
         }
-        asked[index] = true;
-        silent[index] = true;
-        open++;
+        isSent[index] = true;
+        isOutstanding[index] = true;
+        outstanding++;
         return true;
     }
 
@@ -368,94 +370,85 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
     private boolean lacksQuorum(ReplicaNode node) {
         Integer factor = keyspace.byDatacenter().get(node.datacenter());
         return factor == null
-                || answered.stream()
+                || responders.stream()
                                 .filter(each -> each.datacenter().equals(node.datacenter()))
                                 .count()
                         <= factor / 2;
     }
 
-    private void ask(int index, long nowNanos) {
+    private void send(int index, long nowNanos) {
         ReplicaNode node = replicas.get(index);
         if (profile != null) {
             profile.onRequest(node);
         }
-        ReadRequest request = calls.adapt(question, node);
-        if (profile != null && calls.canProfile(node)) {
-            request = request.asProfiled();
+        ReadRequest sent = client.adapt(request, node);
+        if (profile != null && client.canProfile(node)) {
+            sent = sent.asProfiled();
         }
 
-        SentRequest handler = new SentRequest(index, nowNanos, request);
+        ReadCondition condition = conditionFor(node, nowNanos);
+        SentRequest handler = new SentRequest(index, nowNanos, sent);
         handler.sample = isScan() ? null : slow.sample(node, RequestKind.READ, nowNanos);
         long left = timeoutNanos - (nowNanos - begunNanos);
         if (node.isSelf()) {
-            calls.readHere(request, begunNanos + timeoutNanos, handler);
+            client.readLocally(sent, begunNanos + timeoutNanos, handler);
         } else {
-            calls.read(node, request, left, handler);
+            client.read(node, sent, condition, left, handler);
         }
     }
 
-    /// One that was asked.
+    /// Profiled responses differ in their trailers. A retry replaces a replica, and must not wait for that one's hash.
+    private ReadCondition conditionFor(ReplicaNode node, long nowNanos) {
+        if (profile != null || required == 1) {
+            return ReadCondition.NONE;
+        }
+        return nowNanos == begunNanos ? reference.conditionFor(node) : reference.currentCondition();
+    }
+
+    /// Receives the response of one replica.
     private final class SentRequest implements ResponseHandler, ReplicaReader.Requester {
         private final int index;
         private final ReplicaNode node;
         private final long atNanos;
-        private final ReadRequest request;
+        private final ReadRequest sent;
         private @Nullable LatencySample sample; // set before the request is sent
 
-        SentRequest(int index, long atNanos, ReadRequest request) {
-            this.request = request;
+        SentRequest(int index, long atNanos, ReadRequest sent) {
+            this.sent = sent;
             this.index = index;
             node = replicas.get(index);
             this.atNanos = atNanos;
         }
 
         @Override
-        public void answered(ByteWriter answer) {
-            receive(answer.array(), answer.length());
+        public void responded(ByteWriter response) {
+            receive(response.array(), response.length());
         }
 
         private void receive(byte[] array, int length) {
             if (sample != null) {
                 sample.completed();
             }
-            int trailerAt = length - 1 - (request.isFiltered() ? Long.BYTES : 0);
-            if (request.unneeded() == null) {
-                receiveRows(array, length);
-            } else if (trailerAt < 0) {
-                fail(
-                        index,
-                        new ReplicaFormatException("Response to a projected read is too short"));
-            } else {
-                synchronized (ReadRound.this) {
-                    hasOmissions |= array[length - 1] != 0;
-                    if (request.isFiltered()) {
-                        long digest = ByteWriter.getLong(array, trailerAt);
-                        differInFilteredRows |= filterDigest != null && filterDigest != digest;
-                        filterDigest = digest;
-                    }
-                }
-                receiveRows(array, trailerAt);
-            }
-        }
-
-        private void receiveRows(byte[] array, int length) {
-            if (profile == null) {
-                take(index, array, 0, length);
-                return;
-            }
-            ReadResponse rows;
-            SSTableTrailer trailer;
+            ReadResponse response;
             try {
-                trailer = request.profiled() ? SSTableTrailer.read(array, length) : null;
-                int rowBytes = trailer == null ? length : trailer.responseBytes();
-                rows = new ReadResponse(array, 0, rowBytes, question.ranges().size());
+                response = length == 0 ? reference.forEmptyResponse() : decode(array, length);
             } catch (ReplicaFormatException e) {
                 fail(index, e);
                 return;
             }
-            long nanos = calls.lateAnswers().nanoTime() - atNanos;
-            profile.add(new ReadProfile.Response(node, question, rows, trailer, nanos));
-            take(index, array, 0, rows.length());
+            complete(index, response);
+        }
+
+        private ReadResponse decode(byte[] array, int length) {
+            if (profile == null) {
+                ReadResponse response = decoder.decode(sent, array, length);
+                reference.offer(node, response, array, length);
+                return response;
+            }
+            long nanos = client.lateAnswers().nanoTime() - atNanos;
+            ReadProfile.Response profiled = decoder.decodeProfiled(node, sent, array, length, nanos);
+            profile.add(profiled);
+            return profiled.rows();
         }
 
         @Override
@@ -467,7 +460,7 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
         }
 
         private void noteTime() {
-            long now = calls.lateAnswers().nanoTime();
+            long now = client.lateAnswers().nanoTime();
             slow.recordRead(node, now - atNanos, now);
         }
 
@@ -485,11 +478,11 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
             if (sample != null) {
                 sample.failed(failure);
             }
-            if (failure.reason() == RequestFailure.Reason.TIMEOUT) { // none is left for others
+            if (failure.reason() == RequestFailure.Reason.TIMEOUT) { // no time is left to retry
                 noteTime();
                 synchronized (ReadRound.this) {
-                    silent[index] = false;
-                    open--;
+                    isOutstanding[index] = false;
+                    outstanding--;
                 }
                 waiting.wake();
                 return;
@@ -498,80 +491,65 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
         }
     }
 
-    private void take(int index, byte[] array, int offset, int length) {
-        ReadResponse answer;
-        try {
-            answer = new ReadResponse(array, offset, length, question.ranges().size());
-        } catch (ReplicaFormatException e) {
-            fail(index, e);
-            return;
-        }
+    private void complete(int index, ReadResponse response) {
         synchronized (this) {
-            silent[index] = false;
+            isOutstanding[index] = false;
             if (isNeeded(replicas.get(index))) {
-                answers.add(answer);
-                answered.add(replicas.get(index));
+                responses.add(response);
+                responders.add(replicas.get(index));
             }
-            open--;
+            outstanding--;
         }
         waiting.wake();
     }
 
-    /// @param failure null if it said nothing
-    private void fail(int index, @Nullable RuntimeException failure) {
+    private void fail(int index, RuntimeException failure) {
         ReplicaNode node = replicas.get(index);
         synchronized (this) {
-            silent[index] = false;
-            if (failure != null) {
-                failures.put(node, failure);
-            }
+            isOutstanding[index] = false;
+            failures.put(node, failure);
         }
         boolean isOfItsDatacenter = level == ConsistencyLevel.EACH_QUORUM;
         boolean _ =
-                askNext(
+                sendToNext(
                         isOfItsDatacenter ? node.datacenter() : null,
-                        calls.lateAnswers().nanoTime());
+                        client.lateAnswers().nanoTime());
         synchronized (this) {
-            open--;
+            outstanding--;
         }
         waiting.wake();
     }
 
-    /// Whether a response lacks content of unneeded columns. After [#result].
-    synchronized boolean hasOmissions() {
-        return hasOmissions;
-    }
-
-    /// Whether replicas have omitted different versions of the rows that a filter rejects. After [#result].
-    synchronized boolean differInFilteredRows() {
-        return differInFilteredRows;
+    /// What the responses' trailers report. After [#result].
+    ResponseDecoder trailers() {
+        return decoder;
     }
 
     synchronized long responseBytes() {
         long bytes = 0;
-        for (int i = 0; i < answers.size(); i++) {
-            bytes += answers.get(i).length();
+        for (int i = 0; i < responses.size(); i++) {
+            bytes += responses.get(i).length();
         }
         return bytes;
     }
 
     synchronized boolean isOver() {
-        return (answers.size() >= required && !isQuorumOutstanding()) || open == 0;
+        return (responses.size() >= required && !isQuorumOutstanding()) || outstanding == 0;
     }
 
-    /// What came, once it is over.
+    /// The responses, once the round is over.
     ///
-    /// @throws CqlException if that is not enough
+    /// @throws CqlException if they are too few
     synchronized Result result() {
         if (watch != null) {
             watch.end();
         }
-        if (answers.size() < required) {
+        if (responses.size() < required) {
             throw failures.isEmpty()
-                    ? calls.failures().readTimeout(level, answers.size(), required)
-                    : calls.failures().readFailure(level, answers.size(), required, failures);
+                    ? client.failures().readTimeout(level, responses.size(), required)
+                    : client.failures().readFailure(level, responses.size(), required, failures);
         }
-        assert answered.stream().distinct().count() == answers.size() : "A replica counts twice";
-        return new Result(question, answers, answered);
+        assert responders.stream().distinct().count() == responses.size() : "A replica counts twice";
+        return new Result(request, responses, responders);
     }
 }

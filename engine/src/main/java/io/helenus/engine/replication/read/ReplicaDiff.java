@@ -99,7 +99,7 @@ public final class ReplicaDiff {
 
     /// @return nothing if all have answered the same
     public List<Missing> compare(ReadRound.Result result) {
-        List<ReadResponse> answers = result.answers();
+        List<ReadResponse> answers = result.responses();
         boolean isSame = true;
         for (int i = 1; i < answers.size(); i++) {
             isSame &= answers.getFirst().isSame(answers.get(i));
@@ -107,7 +107,7 @@ public final class ReplicaDiff {
         if (isSame) {
             return List.of();
         }
-        int sections = result.question().ranges().size();
+        int sections = result.request().ranges().size();
         for (ReadResponse answer : answers) {
             sections = Math.min(sections, answer.sections());
         }
@@ -118,9 +118,9 @@ public final class ReplicaDiff {
     }
 
     private void compare(ReadRound.Result result, int section) {
-        KeyRange range = result.question().ranges().get(section);
+        KeyRange range = result.request().ranges().get(section);
         reversed = range.reversed;
-        List<ReadResponse> answers = result.answers();
+        List<ReadResponse> answers = result.responses();
         RowCursor[] sources = new RowCursor[answers.size()];
         List<Side> sides = new ArrayList<>();
         byte[] end = null;

@@ -221,7 +221,7 @@ final class ReplicaIndexScan extends ForwardingCursor {
         ReadRound.Result answered = Preconditions.present(result, "No replica was queried");
         section = which;
         restAt = null;
-        List<ReadResponse> answers = answered.answers();
+        List<ReadResponse> answers = answered.responses();
         if (answered.isIdentical(firstSection + which)) {
             answers = answers.subList(0, 1);
         }
@@ -295,7 +295,7 @@ final class ReplicaIndexScan extends ForwardingCursor {
         }
         List<byte @Nullable []> rests = new ArrayList<>(searches.size());
         for (IndexSearch search : searches) {
-            rests.add(rest(named.answers(), named.section(search), left.start));
+            rests.add(rest(named.responses(), named.section(search), left.start));
         }
         List<Integer> used = sparse(rests, left);
         byte[] rest = null;
@@ -306,7 +306,7 @@ final class ReplicaIndexScan extends ForwardingCursor {
         int smallest = used.getFirst();
         int smallestSize = Integer.MAX_VALUE;
         for (int i : used) {
-            List<byte[]> matches = places(named.answers(), named.section(searches.get(i)), rest);
+            List<byte[]> matches = places(named.responses(), named.section(searches.get(i)), rest);
             if (matches.size() < smallestSize) {
                 smallest = i;
                 smallestSize = matches.size();
@@ -329,7 +329,7 @@ final class ReplicaIndexScan extends ForwardingCursor {
     private Named search(List<IndexSearch> some, KeyRange range) {
         List<KeyRange> searched = searched(some, range);
         List<ReadResponse> answers =
-                rounds.places(sets.get(segment), searched, placesMax).get().answers();
+                rounds.places(sets.get(segment), searched, placesMax).get().responses();
         return new Named(answers, 0, List.copyOf(some));
     }
 
@@ -340,10 +340,10 @@ final class ReplicaIndexScan extends ForwardingCursor {
         while (true) {
             for (IndexSearch search : named.searches()) {
                 int at = named.section(search);
-                byte[] rest = rest(named.answers(), at, left.start);
+                byte[] rest = rest(named.responses(), at, left.start);
                 // A replica may leave out any search of a request but the first.
                 if (at == 0 || !Arrays.equals(rest, left.start)) {
-                    united.add(search, places(named.answers(), at, rest), rest);
+                    united.add(search, places(named.responses(), at, rest), rest);
                 }
             }
             List<IndexSearch> missing = united.missing(UNION_SEARCHES_MAX);
@@ -394,16 +394,16 @@ final class ReplicaIndexScan extends ForwardingCursor {
             return namedAhead(whole);
         }
         Named named =
-                new Named(sent.response().get().answers(), sent.firstSection(), searchesAhead);
+                new Named(sent.response().get().responses(), sent.firstSection(), searchesAhead);
         if (sent.firstSection() == 0) {
-            named.answers().forEach(answer -> ahead.answered(answer.length()));
+            named.responses().forEach(answer -> ahead.answered(answer.length()));
             if (searchesAhead.size() == searches.size()) {
                 return named; // as if it had been requested alone
             }
         }
         int missing = 0;
         for (IndexSearch search : searches) {
-            byte[] rest = rest(named.answers(), named.section(search), whole.start);
+            byte[] rest = rest(named.responses(), named.section(search), whole.start);
             missing += Arrays.equals(rest, whole.start) ? 1 : 0;
         }
         return missing < (union == null ? searches.size() : 1) ? named : null;

@@ -252,7 +252,7 @@ public final class ReplicaReadMerger implements RowAccess {
     private void take(ReadRound round, List<Integer> indexes) {
         ReadRound.Result result = reads.await(round);
         int sections = indexes.size();
-        for (ReadResponse answer : result.answers()) {
+        for (ReadResponse answer : result.responses()) {
             sections = Math.min(sections, answer.sections());
             scanned.answered(answer.length());
         }
@@ -385,7 +385,7 @@ public final class ReplicaReadMerger implements RowAccess {
         }
 
         private RowCursor merge(ReadRound.Result result, int section) {
-            List<ReadResponse> answers = result.answers();
+            List<ReadResponse> answers = result.responses();
             RowCursor[] sources = new RowCursor[result.isIdentical(section) ? 1 : answers.size()];
             restAt = null;
             for (int i = 0; i < sources.length; i++) {

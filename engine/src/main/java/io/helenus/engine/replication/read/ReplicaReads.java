@@ -121,34 +121,34 @@ final class ReplicaReads implements ReplicaIndexScan.Rounds {
         }
     }
 
-    ReadRound begin(ReplicaSet replicas, List<KeyRange> asked) {
-        ReadRound round = round(replicas, asked);
+    ReadRound begin(ReplicaSet replicas, List<KeyRange> ranges) {
+        ReadRound round = round(replicas, ranges);
         round.begin();
         return round;
     }
 
-    ReadRound round(ReplicaSet replicas, List<KeyRange> asked) {
-        return round(replicas, asked, grace);
+    ReadRound round(ReplicaSet replicas, List<KeyRange> ranges) {
+        return round(replicas, ranges, grace);
     }
 
-    private ReadRound round(ReplicaSet replicas, List<KeyRange> asked, GracePeriod omitted) {
+    private ReadRound round(ReplicaSet replicas, List<KeyRange> ranges, GracePeriod omitted) {
         int bytes = Math.min(bytesMax, calls.repairBytesMax());
-        ReadRequest question =
-                new ReadRequest(command.table().id(), rowsMax, bytes, omitted, asked);
+        ReadRequest request =
+                new ReadRequest(command.table().id(), rowsMax, bytes, omitted, ranges);
         if (unneeded != null && allLive(replicas, calls::canProject)) {
-            question = question.omitting(unneeded);
+            request = request.omitting(unneeded);
         }
         if (gaps != null && allLive(replicas, calls::canSelect)) {
-            question = question.withGaps(gaps);
+            request = request.withGaps(gaps);
         }
         // A small read stays usable for read repair, and a profile counts all scanned rows.
         if (bulkSelection != null && receivedBytes >= RESPONSE_BYTES_MIN && profile == null) {
             selection = bulkSelection;
         }
         if (selection != null && allLive(replicas, calls::canSelect)) {
-            question = question.selecting(selection);
+            request = request.selecting(selection);
         }
-        return round(replicas, question);
+        return round(replicas, request);
     }
 
     /// Requests all elements and rows from now on.
@@ -198,7 +198,7 @@ final class ReplicaReads implements ReplicaIndexScan.Rounds {
         ReadRound.Result result = round.result();
         rounds++;
         receivedBytes += round.responseBytes();
-        haveAgreed = result.answers().size() == 1;
+        haveAgreed = result.responses().size() == 1;
         if (isCharged) {
             charge(2 * round.responseBytes()); // with the copy of the current row
         }
@@ -208,14 +208,14 @@ final class ReplicaReads implements ReplicaIndexScan.Rounds {
             gaps = gaps != null && comparison.differsAtFirstSpan() ? gaps.showingMore() : gaps;
         }
         boolean mayLackTombstones =
-                command.table().purgesAfterRepair() && !result.question().grace().isEndless();
-        boolean hasOmissions = round.hasOmissions();
+                command.table().purgesAfterRepair() && !result.request().grace().isEndless();
+        boolean hasOmissions = round.trailers().hasOmissions();
         boolean compares = hasOmissions || mayLackTombstones || command.table().repairsReads();
-        if (result.answers().size() == 1 || !compares) {
+        if (result.responses().size() == 1 || !compares) {
             return result;
         }
         List<ReplicaDiff.Missing> missing = differences(result);
-        boolean differUnseen = hasOmissions && round.differInFilteredRows();
+        boolean differUnseen = hasOmissions && round.trailers().differInFilteredRows();
         if (missing.isEmpty() && !differUnseen) {
             haveAgreed = comparison == null || !comparison.differs();
             return result;
@@ -234,8 +234,8 @@ final class ReplicaReads implements ReplicaIndexScan.Rounds {
             unneeded = null;
             dropSelection();
             GracePeriod tombstones =
-                    mayLackTombstones ? GracePeriod.ENDLESS : result.question().grace();
-            ReadRound again = round(round.replicas(), result.question().ranges(), tombstones);
+                    mayLackTombstones ? GracePeriod.ENDLESS : result.request().grace();
+            ReadRound again = round(round.replicas(), result.request().ranges(), tombstones);
             again.begin();
             return await(again);
         }
@@ -273,13 +273,13 @@ final class ReplicaReads implements ReplicaIndexScan.Rounds {
     }
 
     @Override
-    public Supplier<ReadRound.Result> rows(ReplicaSet replicas, List<KeyRange> asked, int limit) {
+    public Supplier<ReadRound.Result> rows(ReplicaSet replicas, List<KeyRange> ranges, int limit) {
         gaps = null; // the index has already passed over the tombstones
         rowsMax = limit == 0 ? command.rowsMax() : limit;
         if (limit > IndexScanCosts.POSITIONS_MAX) {
             bytesMax = Math.min(RESPONSE_BYTES_MAX, 2 * bytesMax);
         }
-        ReadRound round = begin(replicas, asked);
+        ReadRound round = begin(replicas, ranges);
         return () -> await(round);
     }
 }

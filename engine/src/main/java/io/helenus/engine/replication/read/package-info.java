@@ -11,7 +11,9 @@
 /// | `AsyncRead` | a replicated read that no thread waits for |
 /// | `ReplicaReadMerger` | requests ranges in rounds, merges the responses and triggers read repair |
 /// | `ReadRound` | one request to the replicas of some ranges, with speculative retry |
-/// | `MirroredRead` | a copy of that request, which only measures and warms a slow replica |
+/// | `ReferenceResponse` | its first response, whose hash lets other replicas omit theirs |
+/// | `ResponseDecoder` | separates its responses from their trailers |
+/// | `MirroredRead` | a copy of its request, which only measures and warms a slow replica |
 /// | `PartitionRanges` | the key ranges of a read by partition key |
 /// | `RangeReadAhead` | how many token ranges a scan requests at a time |
 /// | `ReplicaIndexScan`, `GroupedReads` | an index query across replicas, with one request per replica set |
@@ -38,14 +40,30 @@
 ///
 /// # Requests and merging
 ///
-/// The coordinator requests full data, including tombstones, and not digests: most responses cost less than a second
-/// round trip. A replica may end its response early ([io.helenus.engine.replication.replica.protocol]). The coordinator merges, by
+/// The coordinator requests rows with their tombstones.
+/// A replica may end its response early ([io.helenus.engine.replication.replica.protocol]). The coordinator merges, by
 /// timestamp as for SSTables, only up to the key that all responses cover, and then requests the rest.
 ///
 /// Replicas are chosen in order of proximity, but a slow one comes last, even if it is this node
 /// ([io.helenus.engine.cluster.placement.SlowReplicas]). A failed replica is replaced by the next. If responses to a read by
 /// partition key take longer than the table's `speculative_retry`, the coordinator sends the request to one more replica
 /// and uses the first responses to arrive.
+///
+/// # Hashes
+///
+/// From internode version 9, the coordinator sends the hash of the nearest replica's response to the other replicas. One
+/// with the same response sends an empty one, and any other its rows, so a difference costs no further round trip.
+///
+/// | nearest replica | the hash | to replicas | for responses from |
+/// |---|---|---|---|
+/// | this node, from memory | is in the request | all | 12 bytes |
+/// | this node, on a reader thread | follows the request | in other racks | 512 bytes |
+/// | this node, on a reader thread | follows the request | in this rack | 32 KiB |
+/// | another node of this rack | follows the request | in other racks | 4 KiB |
+///
+/// No request waits for a hash, so all replicas read at the same time. Whether a hash follows depends on the average
+/// size of similar responses. The replica then holds its response for 2 to 25 ms at most, depending on its size and on the
+/// time that the read took, and otherwise sends the rows. Paxos promises and `EXPLAIN ANALYZE` use no hashes.
 ///
 /// # Projection
 ///

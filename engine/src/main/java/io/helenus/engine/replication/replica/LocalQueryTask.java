@@ -47,9 +47,9 @@ public final class LocalQueryTask extends ReplicaTask implements ReplicaReader.R
     }
 
     @Override
-    public void answered(ByteWriter answer) {
+    public void responded(ByteWriter response) {
         if (finish()) {
-            requester.answered(answer);
+            requester.responded(response);
         }
     }
 

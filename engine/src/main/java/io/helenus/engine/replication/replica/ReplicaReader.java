@@ -40,10 +40,10 @@ import org.jspecify.annotations.Nullable;
 
 /// Serves read requests from this node's storage. Any thread.
 public final class ReplicaReader {
-    /// Hears an answer, on the thread that asked or on one that may wait for a disk.
+    /// Receives a response, on the calling thread or on a reader thread.
     public interface Requester {
-        /// @param answer is the caller's after that
-        void answered(ByteWriter answer);
+        /// @param response belongs to the requester from now on
+        void responded(ByteWriter response);
 
         void failed(RuntimeException failure);
 
@@ -58,20 +58,20 @@ public final class ReplicaReader {
         }
     }
 
-    /// What an answer is made with, by one thread at a time.
+    /// The reusable state of a read. One thread at a time.
     private static final class Buffers {
         final ReadContext context;
         final ReadResponseWriter writer;
 
         Buffers(StorageEngine storage) {
             context = storage.newReadContext();
-            // What one write can make of a row is read at one moment.
-            writer = new ReadResponseWriter(Math.min(ANSWER_BYTES_MAX, storage.recordBytesMax()));
+            // A row that fits one write is not split, so it is read atomically.
+            writer = new ReadResponseWriter(Math.min(RESPONSE_BYTES_MAX, storage.recordBytesMax()));
         }
     }
 
     /// Less than the lowest limit that messages can have.
-    private static final int ANSWER_BYTES_MAX = 16 << 20;
+    private static final int RESPONSE_BYTES_MAX = 16 << 20;
 
     /// Of all responses that wait for a reader thread. Further ones start again there.
     private static final int SUSPENDED_BYTES_MAX = 8 << 20;
@@ -86,7 +86,7 @@ public final class ReplicaReader {
     private final AtomicReferenceArray<@Nullable Buffers> idleByStripe =
             new AtomicReferenceArray<>(ThreadStripes.ARRAY_LENGTH);
 
-    /// @param readers run what has to wait for a disk
+    /// @param readers run the reads that need the disk
     public ReplicaReader(StorageEngine storage, Executor readers, RecoveryGate gate) {
         this.gate = gate;
         this.storage = storage;
@@ -97,22 +97,22 @@ public final class ReplicaReader {
         return gate;
     }
 
-    /// Answers at once if all of it is in memory and not much, else later.
-    public void ask(ReadRequest question, Requester asker) {
-        if (!gate.admits(question.table(), RecoveryGate.Use.READ)
-                && !question.grace().equals(GracePeriod.OF_SYNC)) {
-            gate.defer(asker, () -> ask(question, asker));
+    /// Responds within this call if the data is small and in memory, and otherwise from a reader thread.
+    public void read(ReadRequest request, Requester requester) {
+        if (!gate.admits(request.table(), RecoveryGate.Use.READ)
+                && !request.grace().equals(GracePeriod.OF_SYNC)) {
+            gate.defer(requester, () -> read(request, requester));
             return;
         }
-        ResponseDraft draft = new ResponseDraft(question);
+        ResponseDraft draft = new ResponseDraft(request);
         try {
             // A profile counts one attempt, and the caller may be a virtual thread.
-            if (!question.profiled() && answer(question, asker, false, draft)) {
-                asker.answered(draft.out);
+            if (!request.profiled() && writeResponse(request, requester, false, draft)) {
+                requester.responded(draft.out);
                 return;
             }
         } catch (RuntimeException e) {
-            asker.failed(e);
+            requester.failed(e);
             return;
         }
         Trace trace = Trace.current();
@@ -121,70 +121,70 @@ public final class ReplicaReader {
                         ? draft.heldBytes()
                         : 0;
         suspendedBytes.addAndGet(held);
-        ResponseDraft next = held > 0 ? draft : new ResponseDraft(question);
+        ResponseDraft next = held > 0 ? draft : new ResponseDraft(request);
         Runnable again =
                 () -> {
                     suspendedBytes.addAndGet(-held);
-                    askWithDisk(question, asker, next);
+                    readWithDisk(request, requester, next);
                 };
-        if (trace != null && !question.profiled()) {
+        if (trace != null && !request.profiled()) {
             trace.add("Block cache miss: moving the read to a reader thread");
         }
         try {
             readers.execute(trace == null ? again : () -> trace.run(again));
         } catch (RejectedExecutionException e) {
             suspendedBytes.addAndGet(-held);
-            asker.failed(e);
+            requester.failed(e);
         }
     }
 
-    private void askWithDisk(ReadRequest question, Requester asker, ResponseDraft draft) {
-        if (asker.isExpired()) {
-            asker.failed(RequestDroppedException.expired());
+    private void readWithDisk(ReadRequest request, Requester requester, ResponseDraft draft) {
+        if (requester.isExpired()) {
+            requester.failed(RequestDroppedException.expired());
             return;
         }
 
         try {
-            boolean _ = answer(question, asker, true, draft);
+            boolean _ = writeResponse(request, requester, true, draft);
         } catch (RuntimeException e) {
-            asker.failed(e);
+            requester.failed(e);
             return;
         }
-        asker.answered(draft.out);
+        requester.responded(draft.out);
     }
 
-    /// @return false if it takes a disk, or too long, and may not
-    private boolean answer(
-            ReadRequest question, Requester asker, boolean mayWait, ResponseDraft draft) {
+    /// @return false if the read has to continue on a reader thread
+    private boolean writeResponse(
+            ReadRequest request, Requester requester, boolean mayWait, ResponseDraft draft) {
         try {
-            return attempt(question, asker, mayWait, draft);
+            return attempt(request, requester, mayWait, draft);
         } catch (UnknownLivenessException e) {
             draft.projection.stopSkippingInReverse();
-            return attempt(question, asker, mayWait, draft);
+            return attempt(request, requester, mayWait, draft);
         }
     }
 
     private boolean attempt(
-            ReadRequest question, Requester asker, boolean mayWait, ResponseDraft draft) {
+            ReadRequest request, Requester requester, boolean mayWait, ResponseDraft draft) {
         ResponseProjection projection = draft.projection;
         ByteWriter out = draft.out;
-        TableStore table = storage.table(question.table());
+        TableStore table = storage.table(request.table());
         if (table == null) {
-            throw new UnknownTableException(question.table());
+            throw new UnknownTableException(request.table());
         }
         Buffers buffers = takeBuffers(mayWait);
-        Set<Long> generations = question.profiled() ? new HashSet<>() : null;
+        Set<Long> generations = request.profiled() ? new HashSet<>() : null;
         buffers.context.collectGenerations(generations);
-        TombstoneGaps gaps = question.gaps();
-        TombstoneRules rules = gaps == null ? null : gaps.rules(question.grace());
+        TombstoneGaps gaps = request.gaps();
+        TombstoneRules rules = gaps == null ? null : gaps.rules(request.grace());
         WorkCounts work =
-                question.profiled() && asker.acceptsWorkCounts()
+                request.profiled() && requester.acceptsWorkCounts()
                         ? WorkCounts.soFar(buffers.context.work())
                         : null;
         try (ReadView view = table.read(buffers.context);
-                ReplicaSearches searches = ReplicaSearches.of(view, question, mayWait)) {
+                ReplicaSearches searches = ReplicaSearches.of(view, request, mayWait)) {
             view.project(projection.values());
-            view.readFor(question.grace().equals(GracePeriod.OF_SYNC) ? Job.REPAIR : null);
+            view.readFor(request.grace().equals(GracePeriod.OF_SYNC) ? Job.REPAIR : null);
             draft.begin(view);
             for (KeyRange range = draft.range();
                     range != null;
@@ -203,11 +203,11 @@ public final class ReplicaReader {
                     if (rules != null) {
                         merged =
                                 view.skipTombstones(
-                                        merged, rules, digests, () -> requireWaiting(asker));
+                                        merged, rules, digests, () -> requireWaiting(requester));
                     }
                     if (!draft.write(
                             writer,
-                            purged(projection.apply(merged, range), range, question.grace()),
+                            purged(projection.apply(merged, range), range, request.grace()),
                             range.reversed)) {
                         break;
                     }
@@ -216,12 +216,12 @@ public final class ReplicaReader {
                     return false;
                 }
             }
-            recordSSTables(table, question, view.sstablesRead());
+            recordSSTables(table, request, view.sstablesRead());
             Trace trace = Trace.current();
             if (trace != null) {
                 trace.add(
                         "Read %s bytes of %s in %s ranges"
-                                .formatted(out.length(), table.name(), question.ranges().size()));
+                                .formatted(out.length(), table.name(), request.ranges().size()));
             }
         } catch (BlockNotCachedException e) {
             return false;
@@ -236,10 +236,10 @@ public final class ReplicaReader {
         if (generations != null) {
             SSTableTrailer.append(generations, work, out);
         }
-        if (question.isFiltered()) {
+        if (request.isFiltered()) {
             out.writeLong(projection.filterDigest());
         }
-        if (question.unneeded() != null) {
+        if (request.unneeded() != null) {
             out.writeByte(projection.hasOmissions() ? 1 : 0);
         }
         return true;
@@ -294,9 +294,8 @@ public final class ReplicaReader {
         return range.reversed ? ReversePurge.of(all, grace) : new PurgingCursor(all, grace);
     }
 
-    /// Goes to the start of a range by way of its row and of its column's header, so that what these delete is left out:
-    /// who asks is not told of deletions that are past their time. A merge that skips has its source look at the next item,
-    /// without showing it yet.
+    /// Seeks to a start within a row through that row and its column's header, so that the merge drops the elements that
+    /// they delete: the coordinator does not get purgeable tombstones. Each seek reads an entry without returning it.
     private static RowCursor restOfRow(RowCursor fromRow, KeyRange range) {
         RowCursor rest = new MergeCursor().open(new RowCursor[] {fromRow}, 1, false);
         try {

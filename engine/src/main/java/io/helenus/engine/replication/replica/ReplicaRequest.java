@@ -57,6 +57,15 @@ public final class ReplicaRequest extends ReplicaTask
         return verb;
     }
 
+    Endpoint coordinator() {
+        return from;
+    }
+
+    /// The internode version of the payload.
+    int version() {
+        return message.version();
+    }
+
     ByteBuffer payload() {
         return payload;
     }
@@ -108,7 +117,11 @@ public final class ReplicaRequest extends ReplicaTask
 
     @Override
     public void applied() {
-        answer(NOTHING);
+        respondEmpty();
+    }
+
+    void respondEmpty() {
+        respond(NOTHING);
     }
 
     @Override
@@ -117,11 +130,11 @@ public final class ReplicaRequest extends ReplicaTask
     }
 
     @Override
-    public void answered(ByteWriter answer) {
-        answer(ByteBuffer.wrap(answer.array(), 0, answer.length()));
+    public void responded(ByteWriter response) {
+        respond(ByteBuffer.wrap(response.array(), 0, response.length()));
     }
 
-    private void answer(ByteBuffer answer) {
+    private void respond(ByteBuffer response) {
         // Checked after the write, which may have waited until streaming had read its range.
         if (message.epoch() < server.epochs().oldestAcknowledged()
                 && (verb == Verb.WRITE || verb == Verb.PAXOS || verb == Verb.EARLY_COMMIT)) {
@@ -145,11 +158,11 @@ public final class ReplicaRequest extends ReplicaTask
             return;
         }
         if (trace == null) {
-            messenger.respond(from, message, answer);
+            messenger.respond(from, message, response);
             return;
         }
         trace.add("Sending response to /" + from);
-        messenger.respond(from, message, TraceEvents.encode(trace, answer));
+        messenger.respond(from, message, TraceEvents.encode(trace, response));
     }
 
     @Override

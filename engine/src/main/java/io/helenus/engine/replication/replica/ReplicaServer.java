@@ -1,10 +1,12 @@
 package io.helenus.engine.replication.replica;
 
 import io.helenus.engine.cluster.messaging.Message;
+import io.helenus.engine.cluster.messaging.MessagingVersion;
 import io.helenus.engine.cluster.messaging.Messenger;
 import io.helenus.engine.cluster.messaging.Verb;
 import io.helenus.engine.cluster.placement.ClusterEpochs;
 import io.helenus.engine.error.Callbacks;
+import io.helenus.engine.replication.replica.protocol.ReadCondition;
 import io.helenus.engine.replication.replica.protocol.ReadRequest;
 import io.helenus.engine.replication.replica.protocol.ReadResponseDigest;
 import io.helenus.engine.replication.replica.protocol.ReplicaFormatException;
@@ -14,6 +16,7 @@ import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.util.binary.Binary;
 import io.helenus.engine.util.clock.MonotonicClock;
+import io.helenus.engine.util.shortcut.Shortcut;
 import io.helenus.engine.util.tracing.Trace;
 import io.helenus.gossip.Endpoint;
 import io.helenus.sstable.model.ByteWriter;
@@ -71,6 +74,7 @@ public final class ReplicaServer {
     private final ReplicaAdmission admission;
     private final ReplicaWriter writes;
     private final ReplicaReader ranges;
+    private final ConditionalResponses conditional;
     private final Protocols protocols;
     private final HintSink missed;
     private final ClusterEpochs epochs;
@@ -81,6 +85,7 @@ public final class ReplicaServer {
             ReplicaAdmission admission,
             ReplicaWriter writes,
             ReplicaReader ranges,
+            ConditionalResponses conditional,
             Protocols protocols,
             HintSink missed,
             ClusterEpochs epochs,
@@ -90,6 +95,7 @@ public final class ReplicaServer {
         this.admission = admission;
         this.writes = writes;
         this.ranges = ranges;
+        this.conditional = conditional;
         this.missed = missed;
         this.epochs = epochs;
         this.nanoTime = nanoTime;
@@ -99,6 +105,7 @@ public final class ReplicaServer {
         for (Verb verb : SERVED) {
             messenger.register(verb, (from, message) -> receive(messenger, from, message));
         }
+        messenger.register(Verb.READ_HASH, conditional::onHash);
     }
 
     private void receive(Messenger messenger, Endpoint from, Message message) {
@@ -294,43 +301,47 @@ public final class ReplicaServer {
     }
 
     private void read(ReplicaRequest request) {
-        ReadRequest question;
+        ByteBuffer payload = request.payload();
+        ReadCondition condition;
+        ReadRequest read;
         try {
-            question = ReadRequest.decode(request.payload());
+            condition = request.version() >= MessagingVersion.V9 ? ReadCondition.removeFrom(payload) : ReadCondition.NONE;
+            read = ReadRequest.decode(payload);
         } catch (ReplicaFormatException e) {
             request.failed(e);
             return;
         }
-        ranges.ask(question, request);
+        boolean compares = storage.shortcuts().isEnabled(Shortcut.RESPONSE_HASHES);
+        ranges.read(read, compares ? conditional.callback(request, condition) : request);
     }
 
     private void digest(ReplicaRequest request) {
-        ReadRequest question;
+        ReadRequest read;
         try {
-            question = ReadRequest.decode(request.payload());
+            read = ReadRequest.decode(request.payload());
         } catch (ReplicaFormatException e) {
             request.failed(e);
             return;
         }
-        ranges.ask(question, new DigestRequester(question.ranges().size(), request));
+        ranges.read(read, new DigestRequester(read.ranges().size(), request));
     }
 
-    /// Passes on the digest of an answer.
-    public record DigestRequester(int ranges, ReplicaReader.Requester asker)
+    /// Passes on the digest of a response.
+    public record DigestRequester(int ranges, ReplicaReader.Requester requester)
             implements ReplicaReader.Requester {
         @Override
-        public void answered(ByteWriter answer) {
-            asker.answered(ReadResponseDigest.of(answer, ranges));
+        public void responded(ByteWriter response) {
+            requester.responded(ReadResponseDigest.of(response, ranges));
         }
 
         @Override
         public void failed(RuntimeException failure) {
-            asker.failed(failure);
+            requester.failed(failure);
         }
 
         @Override
         public boolean isExpired() {
-            return asker.isExpired();
+            return requester.isExpired();
         }
     }
 

@@ -10,6 +10,7 @@
 /// | `EpochWaitQueue`, `StorageWaitQueue` | requests that wait for metadata or for storage |
 /// | `ReplicaWriter` | applies writes to storage, with their view updates |
 /// | `ReplicaReader` | serves reads from storage |
+/// | `ConditionalResponses` | omits the responses that match a coordinator's hash |
 /// | `PartitionLocks` | serializes read-before-write operations on a partition, without blocking a thread |
 /// | `IncrementResolver`, `CounterClock`, `ShardSelector` | turn counter increments into this node's shards |
 /// | `RecoveryGate` | keeps a rolled-back replica out of quorums |

@@ -19,6 +19,7 @@ import io.helenus.engine.replication.replica.ReplicaAdmission;
 import io.helenus.engine.replication.replica.ReplicaReader;
 import io.helenus.engine.replication.replica.ReplicaWriter;
 import io.helenus.engine.replication.replica.WriteOrigin;
+import io.helenus.engine.replication.replica.protocol.ReadCondition;
 import io.helenus.engine.replication.replica.protocol.ReadRequest;
 import io.helenus.engine.replication.replica.protocol.StoreHintRequest;
 import io.helenus.engine.replication.replica.protocol.WritePayload;
@@ -63,6 +64,7 @@ public final class ReplicaClient {
     private final SpeculativeRetryTimer lateAnswers;
     private final RandomGenerator random;
     private final LogLimiter logged;
+    private final HashSender hashes;
     private final LongAdder readRepairs = new LongAdder();
 
     public ReplicaClient(
@@ -91,6 +93,11 @@ public final class ReplicaClient {
         this.random = random;
         logged = new LogLimiter(lateAnswers::nanoTime);
         this.messenger = messenger;
+        hashes = new HashSender(messenger, random.nextLong());
+    }
+
+    public HashSender hashes() {
+        return hashes;
     }
 
     /// Counts the read repairs that this node has coordinated.
@@ -178,24 +185,24 @@ public final class ReplicaClient {
     }
 
     /// Reads from the local replica, with the same timeout as from another one.
-    public void readHere(ReadRequest question, ReplicaReader.Requester asker) {
-        readHere(question, admission.nanoTime() + timeoutNanos(question), asker);
+    public void readLocally(ReadRequest read, ReplicaReader.Requester requester) {
+        readLocally(read, admission.nanoTime() + timeoutNanos(read), requester);
     }
 
-    /// @param asker gets a timeout as a [io.helenus.engine.replication.replica.protocol.RequestDroppedException]
-    public void readHere(ReadRequest question, long deadlineNanos, ReplicaReader.Requester asker) {
+    /// @param requester gets a timeout as a [io.helenus.engine.replication.replica.protocol.RequestDroppedException]
+    public void readLocally(ReadRequest read, long deadlineNanos, ReplicaReader.Requester requester) {
         admission.read(
                 new LocalQueryTask(
                         admission,
                         deadlineNanos,
-                        RANGE_BYTES * question.ranges().size(),
-                        task -> ranges.ask(question, task),
-                        asker));
+                        RANGE_BYTES * read.ranges().size(),
+                        task -> ranges.read(read, task),
+                        requester));
     }
 
     /// How long replicas may take to answer.
-    public long timeoutNanos(ReadRequest question) {
-        boolean isScan = question.ranges().getFirst().isScan();
+    public long timeoutNanos(ReadRequest read) {
+        boolean isScan = read.ranges().getFirst().isScan();
         return (isScan ? timeouts.range() : timeouts.read()).toNanos();
     }
 
@@ -209,7 +216,7 @@ public final class ReplicaClient {
         return node.isSelf() || messenger.versionOf(node.endpoint()) >= MessagingVersion.V5;
     }
 
-    /// Whether a replica can serve a read with a selection or with gaps.
+    /// Whether a replica can serve a read with a selection, gaps or a condition.
     public boolean canSelect(ReplicaNode node) {
         return node.isSelf() || messenger.versionOf(node.endpoint()) >= MessagingVersion.V9;
     }
@@ -223,18 +230,12 @@ public final class ReplicaClient {
     }
 
     /// Sends a read that has been [adapted][#adapt], and is profiled only if the replica [#canProfile].
+    ///
+    /// @param condition is ignored for an older replica, which always sends its rows
     public void read(
-            ReplicaNode from, ReadRequest read, long timeoutNanos, ResponseHandler handler) {
-        if (read.selection() != null
-                || read.gaps() != null
-                || (read.hasScanFlags() || read.profiled()) && canSelect(from)) {
-            request(
-                    from.endpoint(),
-                    Verb.READ,
-                    MessagingVersion.V9,
-                    read.encode(true),
-                    timeoutNanos,
-                    handler);
+            ReplicaNode from, ReadRequest read, ReadCondition condition, long timeoutNanos, ResponseHandler handler) {
+        if (read.selection() != null || read.gaps() != null || canSelect(from)) {
+            request(from.endpoint(), Verb.READ, MessagingVersion.V9, read.encode(condition), timeoutNanos, handler);
             return;
         }
         int unprojected = read.profiled() ? MessagingVersion.V4 : MessagingVersion.OLDEST;

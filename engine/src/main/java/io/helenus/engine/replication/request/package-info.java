@@ -4,6 +4,7 @@
 /// | class | purpose |
 /// |---|---|
 /// | `ReplicaClient` | sends reads and writes to remote replicas and to the local one |
+/// | `HashSender` | sends the hashes that follow read requests |
 /// | `ClientErrors` | builds the timeout and failure errors that drivers expect |
 /// | `WriteType` | the kind of write that such an error names |
 /// | `ResponseWaiter`, `BlockingWaiter` | how a request waits for responses; the latter parks its virtual thread |

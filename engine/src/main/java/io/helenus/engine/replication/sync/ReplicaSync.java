@@ -166,7 +166,7 @@ public final class ReplicaSync {
             throw failure.toException();
         }
         Ballot limit = Ballot.NONE;
-        try (RowCursor rows = page.result().answers().getFirst().open(0, false)) {
+        try (RowCursor rows = page.result().responses().getFirst().open(0, false)) {
             while (limit.isNone() && rows.next() != RowCursor.Kind.END) {
                 if (rows.kind() == RowCursor.Kind.ROW) {
                     limit = new PaxosStateRow().limitToInherit(rows);

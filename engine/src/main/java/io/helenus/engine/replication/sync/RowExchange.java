@@ -76,7 +76,7 @@ public final class RowExchange {
         long remoteBytes = 0;
         for (int i = 0; i < nodes.size(); i++) {
             if (!page.result().from().get(i).isSelf()) {
-                remoteBytes += requestBytes + page.result().answers().get(i).length();
+                remoteBytes += requestBytes + page.result().responses().get(i).length();
             }
         }
         return new Step(

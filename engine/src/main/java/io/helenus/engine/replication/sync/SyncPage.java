@@ -7,6 +7,7 @@ import io.helenus.engine.cluster.placement.ReplicaNode;
 import io.helenus.engine.replication.read.ReadRound;
 import io.helenus.engine.replication.replica.ReplicaReader;
 import io.helenus.engine.replication.replica.ReplicaServer;
+import io.helenus.engine.replication.replica.protocol.ReadCondition;
 import io.helenus.engine.replication.replica.protocol.ReadRequest;
 import io.helenus.engine.replication.replica.protocol.ReadResponse;
 import io.helenus.engine.replication.replica.protocol.ReadResponseDigest;
@@ -86,13 +87,13 @@ final class SyncPage implements ResponseHandler {
             if (node.isSelf()) {
                 ReplicaReader.Requester local = new LocalRead(node);
                 int ranges = question.ranges().size();
-                calls.readHere(
+                calls.readLocally(
                         question,
                         isDigest ? new ReplicaServer.DigestRequester(ranges, local) : local);
             } else if (isDigest) {
                 calls.digest(node, question.encode(), this);
             } else {
-                calls.read(node, question, calls.timeoutNanos(question), this);
+                calls.read(node, question, ReadCondition.NONE, calls.timeoutNanos(question), this);
             }
         }
         wakeup.await(this::isOver);
@@ -184,7 +185,7 @@ final class SyncPage implements ResponseHandler {
         }
 
         @Override
-        public void answered(ByteWriter answer) {
+        public void responded(ByteWriter answer) {
             take(self, answer.array(), answer.length());
         }
 

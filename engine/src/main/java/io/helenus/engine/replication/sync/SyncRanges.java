@@ -52,7 +52,7 @@ public final class SyncRanges {
 
     /// Removes what all nodes have returned of the last [#nextPage].
     void advance(ReadRound.Result result) {
-        left.subList(0, result.question().ranges().size()).clear();
+        left.subList(0, result.request().ranges().size()).clear();
         left.addAll(0, rest(result));
     }
 
@@ -83,12 +83,12 @@ public final class SyncRanges {
     }
 
     private static List<KeyRange> rest(ReadRound.Result result) {
-        List<KeyRange> ranges = result.question().ranges();
+        List<KeyRange> ranges = result.request().ranges();
         List<KeyRange> rest = new ArrayList<>();
         for (int i = 0; i < ranges.size(); i++) {
             KeyRange range = ranges.get(i);
             KeyRange left = null;
-            for (ReadResponse answer : result.answers()) {
+            for (ReadResponse answer : result.responses()) {
                 KeyRange each = i < answer.sections() ? rest(range, answer, i) : range;
                 if (each != null
                         && (left == null || Arrays.compareUnsigned(each.start, left.start) < 0)) {

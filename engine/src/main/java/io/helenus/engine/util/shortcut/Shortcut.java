@@ -21,5 +21,7 @@ public enum Shortcut {
     INDEX_COSTS,
 
     /// Unprepared statements that differ only in their literals share a plan.
-    SHARED_PLANS
+    SHARED_PLANS,
+    /// A replica omits a read response that matches the coordinator's hash.
+    RESPONSE_HASHES
 }

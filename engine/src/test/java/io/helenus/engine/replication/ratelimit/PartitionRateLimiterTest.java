@@ -62,7 +62,7 @@ final class PartitionRateLimiterTest {
                         ClusterFixture.host(number),
                         ClusterFixture.endpoint(number),
                         new Location("dc1", "rack1"));
-        return new ReplicaNode(member, false, true, true);
+        return new ReplicaNode(member, false, true, true, true);
     }
 
     private final class Link implements MessageTransport {

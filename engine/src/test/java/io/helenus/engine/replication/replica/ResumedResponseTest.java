@@ -102,11 +102,11 @@ class ResumedResponseTest {
                         },
                         () -> 0);
         new ReplicaReader(node.storage(), readers::add, gate)
-                .ask(
+                .read(
                         request,
                         new ReplicaReader.Requester() {
                             @Override
-                            public void answered(ByteWriter answer) {
+                            public void responded(ByteWriter answer) {
                                 response.exchange(answer);
                             }
 

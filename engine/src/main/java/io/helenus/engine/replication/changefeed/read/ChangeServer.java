@@ -125,7 +125,7 @@ final class ChangeServer {
         if (trace != null) {
             trace.add("Read %s bytes of changes".formatted(response.length() - 1));
         }
-        requester.answered(response);
+        requester.responded(response);
     }
 
     /// @return [#COMPLETE] or [#HAS_MORE]

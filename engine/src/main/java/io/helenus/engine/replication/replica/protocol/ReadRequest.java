@@ -40,7 +40,10 @@ import org.jspecify.annotations.Nullable;
 ///
 /// From internode version 4, the top bit of `rows` marks a request as profiled. From version 5, the top bit of
 /// `bytes` marks it as projected. From version 9, the flag `0x10` in `direction` replaces `end` by the end of the ring,
-/// the flag `0x08` has a scan fill the block cache, and a projected request may have a [RowSelection] before its ranges:
+/// and the flag `0x08` has a scan fill the block cache. With the flag `0x04`, a u8 precedes `start` and `end`: the length
+/// of the omitted prefix that the key shares with the last `start`.
+///
+/// From version 9, a projected request may have a [RowSelection] before its ranges:
 ///
 /// | field    | type        | meaning                                                    |
 /// |----------|-------------|------------------------------------------------------------|
@@ -73,6 +76,9 @@ public record ReadRequest(
     private static final int TO_RING_END = 0x10;
     private static final int SELECTION = 0x20;
     private static final int FILLS_CACHE = 0x08;
+    private static final int SHARES_PREFIXES = 0x04;
+    private static final int SHARED_BYTES_MAX = 0xff;
+    private static final byte[] NO_KEY = {};
     private static final int FILTERED = 2;
     private static final IndexSearch.Kind[] KINDS = IndexSearch.Kind.values();
     private static final int HEADER_BYTES = 2 * Long.BYTES + 4 * Integer.BYTES;
@@ -117,18 +123,20 @@ public record ReadRequest(
                 table, rowsMax, bytesMax, grace, ranges, profiled, unneeded, selection, allowed);
     }
 
-    /// Whether [#encode(boolean)] can use the flags of version 9.
-    public boolean hasScanFlags() {
-        return !ranges.isEmpty()
-                && (ranges.getLast().endsWithRing() || ranges.getLast().fillsCache);
-    }
-
+    /// The form that all internode versions have, which is also part of other messages.
     public ByteBuffer encode() {
-        return encode(false);
+        ByteWriter out = write(false);
+        return ByteBuffer.wrap(out.array(), 0, out.length());
     }
 
-    /// @param withScanFlags needs internode version 9
-    public ByteBuffer encode(boolean withScanFlags) {
+    /// The payload of a `READ` message of internode version 9.
+    public ByteBuffer encode(ReadCondition condition) {
+        ByteWriter out = write(true);
+        condition.appendTo(out);
+        return ByteBuffer.wrap(out.array(), 0, out.length());
+    }
+
+    private ByteWriter write(boolean withFlags) {
         ByteWriter out = new ByteWriter(128);
         Binary.writeUuid(out, table);
         out.writeInt(profiled ? rowsMax | PROFILED : rowsMax);
@@ -144,15 +152,24 @@ public record ReadRequest(
         if (gaps != null) {
             gaps.write(out);
         }
+        byte[] previous = NO_KEY;
         for (KeyRange range : ranges) {
             IndexSearch search = range.search;
-            boolean omitsEnd = withScanFlags && range.endsWithRing();
-            out.writeByte(
-                    direction(range)
-                            | (omitsEnd ? TO_RING_END : 0)
-                            | (withScanFlags && range.fillsCache ? FILLS_CACHE : 0));
-            out.writeVarint(range.start.length).writeBytes(range.start);
-            if (!omitsEnd) {
+            if (withFlags) {
+                boolean omitsEnd = range.endsWithRing();
+                out.writeByte(
+                        direction(range)
+                                | SHARES_PREFIXES
+                                | (omitsEnd ? TO_RING_END : 0)
+                                | (range.fillsCache ? FILLS_CACHE : 0));
+                writeKey(previous, range.start, out);
+                if (!omitsEnd) {
+                    writeKey(range.start, range.end, out);
+                }
+                previous = range.start;
+            } else {
+                out.writeByte(direction(range));
+                out.writeVarint(range.start.length).writeBytes(range.start);
                 out.writeVarint(range.end.length).writeBytes(range.end);
             }
             if (range.rowBytes > 0) {
@@ -164,7 +181,26 @@ public record ReadRequest(
                 out.writeVarint(search.to().length).writeBytes(search.to());
             }
         }
-        return ByteBuffer.wrap(out.array(), 0, out.length());
+        return out;
+    }
+
+    private static void writeKey(byte[] previous, byte[] key, ByteWriter out) {
+        int mismatch = Arrays.mismatch(previous, key);
+        int shared = Math.min(mismatch < 0 ? key.length : mismatch, SHARED_BYTES_MAX);
+        out.writeByte(shared).writeVarint(key.length - shared);
+        out.writeBytes(key, shared, key.length - shared);
+    }
+
+    private static byte[] readKey(ByteBuffer in, int flags, byte[] previous) {
+        int shared = (flags & SHARES_PREFIXES) != 0 && in.hasRemaining() ? in.get() & 0xff : 0;
+        if (shared > previous.length) {
+            throw new ReplicaFormatException(
+                    "Read request has a shared prefix of %s bytes after a key of %s bytes"
+                            .formatted(shared, previous.length));
+        }
+        byte[] key = Arrays.copyOf(previous, shared + length(in));
+        in.get(key, shared, key.length - shared);
+        return key;
     }
 
     private static void write(RowSelection selection, ByteWriter out) {
@@ -243,9 +279,9 @@ public record ReadRequest(
         List<KeyRange> ranges = new ArrayList<>();
         while (in.hasRemaining()) {
             int flags = in.get();
-            int direction = flags & ~(TO_RING_END | FILLS_CACHE);
-            byte[] start = bytes(in);
-            byte[] end = (flags & TO_RING_END) == 0 ? bytes(in) : KeyRange.RING_END;
+            int direction = flags & ~(TO_RING_END | FILLS_CACHE | SHARES_PREFIXES);
+            byte[] start = readKey(in, flags, ranges.isEmpty() ? NO_KEY : ranges.getLast().start);
+            byte[] end = (flags & TO_RING_END) == 0 ? readKey(in, flags, start) : KeyRange.RING_END;
             IndexSearch search = direction == PLACES ? search(in) : null;
             int rowBytes = direction == WITHIN_ROW ? rowBytes(in, start) : 0;
             ranges.add(
@@ -293,6 +329,13 @@ public record ReadRequest(
     }
 
     private static byte[] bytes(ByteBuffer in) {
+        byte[] bytes = new byte[length(in)];
+        in.get(bytes);
+        return bytes;
+    }
+
+    /// The length of a field that follows.
+    private static int length(ByteBuffer in) {
         int length = 0;
         int shift = 0;
         byte b;
@@ -309,8 +352,6 @@ public record ReadRequest(
                     "Read request has a field of %s bytes, but %s bytes remain"
                             .formatted(length, in.remaining()));
         }
-        byte[] bytes = new byte[length];
-        in.get(bytes);
-        return bytes;
+        return length;
     }
 }

@@ -137,7 +137,7 @@ public final class ReadResponse {
 
     /// Whether a section has the same bytes in both responses.
     public boolean isSame(ReadResponse other, int section) {
-        return Arrays.equals(
+        return equals(other) || Arrays.equals(
                 array,
                 sections[section],
                 sections[section + 1],
@@ -148,7 +148,7 @@ public final class ReadResponse {
 
     /// Whether two answers to the same ranges are the same bytes.
     public boolean isSame(ReadResponse other) {
-        return Arrays.equals(
+        return equals(other) || Arrays.equals(
                 array,
                 sections[0],
                 sections[sections()],

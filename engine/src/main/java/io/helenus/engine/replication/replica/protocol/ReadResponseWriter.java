@@ -3,6 +3,7 @@ package io.helenus.engine.replication.replica.protocol;
 import io.helenus.engine.storage.tombstone.DeadItems;
 import io.helenus.engine.storage.tombstone.TombstoneRules;
 import io.helenus.sstable.model.ByteWriter;
+import io.helenus.sstable.model.ElementView;
 import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowCursor.Kind;
 import io.helenus.sstable.model.RowKeys;
@@ -157,7 +158,7 @@ public final class ReadResponseWriter {
         DeadItems dead = null;
         Kind kind = first;
         while (kind != Kind.END) {
-            boolean isNewRow = kind != Kind.BOUNDARY && !isInRow(cursor, rowLength(cursor, kind));
+            boolean isNewRow = kind != Kind.BOUNDARY && !isInRow(cursor, ElementView.rowKeyLength(cursor));
             boolean mayEnd = last.length() > 0 && (isNewRow || kind == Kind.BOUNDARY);
             if (mayEnd
                     && ((rows > 0 && rows >= rowsMax)
@@ -169,7 +170,7 @@ public final class ReadResponseWriter {
                 isRowCounted = false;
                 rowAt = lengthAt == 0 && last.length() == 0 ? FIRST : out.length();
                 row.clear();
-                row.writeBytes(cursor.keyArray(), cursor.keyOffset(), rowLength(cursor, kind));
+                row.writeBytes(cursor.keyArray(), cursor.keyOffset(), ElementView.rowKeyLength(cursor));
             } else if (kind == Kind.BOUNDARY) {
                 row.clear();
             }
@@ -214,7 +215,7 @@ public final class ReadResponseWriter {
             ByteWriter key = row.length() > 0 ? row : last;
             rest(key.array(), 0, key.length(), 0, out);
         } else {
-            rest(cursor.keyArray(), cursor.keyOffset(), rowLength(cursor, kind), 0, out);
+            rest(cursor.keyArray(), cursor.keyOffset(), ElementView.rowKeyLength(cursor), 0, out);
         }
         return CUT_SHORT;
     }
@@ -253,27 +254,6 @@ public final class ReadResponseWriter {
         kind(END, RowCursor.NO_DELETION, 0, out);
         out.setInt(lengthAt, out.length() - lengthAt - Integer.BYTES);
         rest(rest, 0, rest.length, 0, out);
-    }
-
-    /// Bytes of the key up to the end of its row's position.
-    private static int rowLength(RowCursor cursor, Kind kind) {
-        return switch (kind) {
-            case ELEMENT, COLUMN_DELETION ->
-                    cursor.keyLength()
-                            - (int) varint(cursor.valueArray(), cursor.valueOffset() + 1);
-            case ROW, BOUNDARY, END -> cursor.keyLength();
-        };
-    }
-
-    private static long varint(byte[] array, int from) {
-        long value = 0;
-        int shift = 0;
-        int at = from;
-        while (array[at] < 0) {
-            value |= (long) (array[at++] & 0x7f) << shift;
-            shift += 7;
-        }
-        return value | (long) array[at] << shift;
     }
 
     private boolean isInRow(RowCursor cursor, int rowLength) {

@@ -7,6 +7,7 @@
 /// | `StoreHintRequest` | asks a node to store a hint for a replica (format in the class) |
 /// | `MutationSplitter` | splits a mutation that exceeds a commit log record |
 /// | `ReadRequest`, `KeyRange` | the key ranges to read (format in `ReadRequest`) |
+/// | `ReadCondition` | the hash of a response that the replica may omit (format in the class) |
 /// | `ReadResponseWriter` | encodes the output of the replica's cursors |
 /// | `ReadResponse`, `ReadResponseCursor` | decode it on the coordinator |
 /// | `SSTableTrailer` | the SSTables that a replica read, for `EXPLAIN ANALYZE` (format in the class) |

@@ -126,7 +126,7 @@ public final class SiblingWrites {
     private record RemoteCoordinator(ReplicaRequest request) implements SiblingLeader.Callback {
         @Override
         public void respond(LeaderResponse response) {
-            request.answered(response.encode());
+            request.responded(response.encode());
         }
 
         @Override

@@ -30,7 +30,7 @@ final class RepairBugs {
                             100449,
                             OLD_TOMBSTONES + " !auto-repair final-read-repair",
                             "replication/read/ReplicaReads.java",
-                            "!result.question().grace().isEndless()",
+                            "!result.request().grace().isEndless()",
                             "false"),
                     KnownBug.of(
                             "repair does not copy old tombstones",

@@ -26,6 +26,13 @@ final class ReplicationBugs {
                             "taken++;",
                             "taken += 2;"),
                     KnownBug.of(
+                            "a replica omits rows that differ from the hash",
+                            100049,
+                            DIVERGENT + " hot-rows",
+                            "replication/replica/ConditionalResponses.java",
+                            "hash == coordinatorHash",
+                            "(hash & 3) == (coordinatorHash & 3)"),
+                    KnownBug.of(
                             "a short read is not continued",
                             100049,
                             DIVERGENT + " hot-rows",

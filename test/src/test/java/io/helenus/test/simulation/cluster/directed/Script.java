@@ -12,6 +12,7 @@ import io.helenus.engine.node.Node;
 import io.helenus.engine.node.options.ClusterOptions;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.util.json.Json;
+import io.helenus.engine.util.shortcut.Shortcut;
 import io.helenus.gossip.Endpoint;
 import io.helenus.test.simulation.cluster.Part;
 import io.helenus.test.simulation.cluster.Scenario;
@@ -32,6 +33,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -60,6 +62,9 @@ public final class Script {
     /// only while the cluster has another.
     public ToIntFunction<SimulatedNode> version = _ -> MessagingVersion.CURRENT;
 
+    /// The rack of each node, at its first start.
+    public Function<SimulatedNode, String> rack = node -> node.rack;
+
     public final Scenario scenario;
     public final World world;
     public final SimulatedCluster cluster;
@@ -75,6 +80,7 @@ public final class Script {
                         new Part() {
                             @Override
                             public void configure(SimulatedNode node, Map<String, String> values) {
+                                values.put("rack", rack.apply(node));
                                 values.putAll(settings);
                                 world.network.versions.put(node.host, version.applyAsInt(node));
                             }
@@ -110,6 +116,13 @@ public final class Script {
     /// From the next start of each node.
     public void disableHints() {
         settings.put("hinted_handoff_enabled", "false");
+    }
+
+    /// Makes the running nodes send their rows even if they agree, so that a response's size shows what was read.
+    public void disableResponseHashes() {
+        for (SimulatedNode node : nodes()) {
+            node.node().storage().shortcuts().setEnabled(Shortcut.RESPONSE_HASHES, false);
+        }
     }
 
     /// From the next start of each node, a write times out after 500 ms and a read after 900 ms.

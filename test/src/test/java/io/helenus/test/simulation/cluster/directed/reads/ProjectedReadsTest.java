@@ -41,6 +41,7 @@ final class ProjectedReadsTest {
         script.start(
                 3,
                 "CREATE TABLE t (k int, c int, v int, b blob, e set<int>, m map<int, blob>, s blob static, PRIMARY KEY (k, c))");
+        script.disableResponseHashes();
         script.faults.observe(frame -> {
             if (frame.verb() == Verb.READ && frame.isResponse()) {
                 largestResponse = Math.max(largestResponse, frame.payloadBytes());

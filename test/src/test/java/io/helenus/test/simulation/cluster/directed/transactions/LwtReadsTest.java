@@ -53,6 +53,7 @@ final class LwtReadsTest {
     }
 
     private static AtomicInteger countReadBytes(Script script) {
+        script.disableResponseHashes();
         AtomicInteger bytes = new AtomicInteger();
         script.faults.observe(
                 frame -> bytes.addAndGet(frame.isResponseTo(Verb.READ) ? frame.payloadBytes() : 0));

@@ -1,0 +1,62 @@
+package io.helenus.engine.replication.replica.protocol;
+
+import io.helenus.gossip.ring.Murmur3Token;
+import io.helenus.sstable.model.ByteWriter;
+import java.nio.ByteBuffer;
+
+/// Lets a replica omit a response that the coordinator already has from another replica. The response is then empty,
+/// which no other one is. Every `READ` request of internode version 9 ends with a condition:
+///
+/// | field | type | meaning                                 |
+/// |-------|------|-----------------------------------------|
+/// | value | i64  | see [Kind]; absent for [Kind#NONE]      |
+/// | kind  | u8   | 0 `NONE`, 1 `HASH`, 2 `HASH_FOLLOWS`    |
+///
+/// A `READ_HASH` message has an i64 id and an i64 hash.
+public record ReadCondition(Kind kind, long value) {
+    public enum Kind {
+        NONE,
+        /// The value is the [#hash] of the coordinator's response.
+        HASH,
+        /// The value is the id of a `READ_HASH` message, which may arrive earlier, later or never.
+        HASH_FOLLOWS
+    }
+
+    public static final ReadCondition NONE = new ReadCondition(Kind.NONE, 0);
+
+    /// Waiting for a hash, and a message for it, cost more than a smaller response.
+    public static final int FOLLOWED_BYTES_MIN = 512;
+
+    private static final Kind[] KINDS = Kind.values();
+
+    /// Of a whole response, with its trailers. It need not be cryptographic: a collision only makes one read miss a
+    /// difference, and to construct one takes the permission to write those rows.
+    public static long hash(byte[] response, int length) {
+        return Murmur3Token.of(response, 0, length);
+    }
+
+    void appendTo(ByteWriter request) {
+        if (kind != Kind.NONE) {
+            request.writeLong(value);
+        }
+        request.writeByte(kind.ordinal());
+    }
+
+    /// Reads the condition at the end of a request, and lowers the buffer's limit to exclude it.
+    ///
+    /// @throws ReplicaFormatException if it is invalid
+    public static ReadCondition removeFrom(ByteBuffer request) {
+        int kind = request.remaining() > Long.BYTES ? request.get(request.limit() - 1) : -1;
+        if (kind < 0 || kind >= KINDS.length) {
+            throw new ReplicaFormatException("Read request has an unknown condition: " + kind);
+        }
+        if (KINDS[kind] == Kind.NONE) {
+            request.limit(request.limit() - 1);
+            return NONE;
+        }
+        int valueAt = request.limit() - 1 - Long.BYTES;
+        ReadCondition condition = new ReadCondition(KINDS[kind], request.getLong(valueAt));
+        request.limit(valueAt);
+        return condition;
+    }
+}
