@@ -101,7 +101,7 @@ final class ShapesBench implements Callable<Integer> {
             failures.add("no shape matches " + pattern);
             return;
         }
-        catalogs.parallelStream().forEach(this::load);
+        catalogs.forEach(this::load); // side by side, six cold nodes on few cores time out
         Scoreboard scores = new Scoreboard(servers.stream().map(server -> server.name).toList());
         for (int round = 1; round <= rounds; round++) {
             for (String name : names) {
