@@ -81,6 +81,7 @@ public final class ReadView implements AutoCloseable {
     private final ShadowedRuns shadowedRuns;
     private @Nullable TombstoneSkipCursor withoutPurgeable;
     private @Nullable TombstoneSkipCursor withGaps;
+    private boolean hasSkippedTombstones;
     private int chargedCursors;
     private int looksOfWalk;
     private int looksAtOpen;
@@ -333,6 +334,7 @@ public final class ReadView implements AutoCloseable {
             TombstoneRules rules,
             @Nullable ByteWriter gapDigests,
             Runnable pause) {
+        hasSkippedTombstones = false;
         if (!files.isOverSeveralRows()
                 || keepsSiblings
                 || !context.uses(Shortcut.SKIP_TOMBSTONES)) {
@@ -349,7 +351,13 @@ public final class ReadView implements AutoCloseable {
                 : withGaps.open(rest, files.isReversed(), rules, gapDigests, onLongRun);
     }
 
+    /// Whether the last cursor of [#skipTombstones] has omitted a run.
+    public boolean hasSkippedTombstones() {
+        return hasSkippedTombstones;
+    }
+
     private PartitionSnapshot snapshot() {
+        hasSkippedTombstones = true;
         View from = view();
         return new PartitionSnapshot(
                 table().engine().deadSpans,

@@ -414,7 +414,10 @@ public final class SSTableCursor extends AbstractCursor {
         page.readPageEntry();
         load(data, dataFetcher, page.childOffset, page.childLength);
         data.reset(page.childTimestamp, page.childTime);
-        isStartInBlock = reverse && start.length() > 0 && page.compareKey(start.array(), 0, start.length()) <= 0;
+        isStartInBlock =
+                reverse
+                        && start.length() > 0
+                        && page.compareKey(start.array(), 0, start.length()) <= 0;
     }
 
     private void load(BlockIterator target, BlockFetcher fetcher, long offset, int length) {

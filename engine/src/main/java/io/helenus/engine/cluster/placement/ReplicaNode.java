@@ -16,7 +16,12 @@ public final class ReplicaNode {
     private volatile boolean rejectsWrites;
 
     /// @param isSelf whether it is this node
-    public ReplicaNode(Member member, boolean isSelf, boolean isInLocalDatacenter, boolean isInLocalRack, boolean up) {
+    public ReplicaNode(
+            Member member,
+            boolean isSelf,
+            boolean isInLocalDatacenter,
+            boolean isInLocalRack,
+            boolean up) {
         this.member = member;
         this.isSelf = isSelf;
         this.isInLocalDatacenter = isInLocalDatacenter;

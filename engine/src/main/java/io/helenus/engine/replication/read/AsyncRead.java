@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /// A replicated read that no thread waits for: the request runs again when the replicas have responded.
 ///
-/// That completes most reads. Otherwise the read moves to a virtual thread. It keeps the responses if they are
-/// identical, and restarts if they are not.
+/// That completes most reads. Otherwise the read moves to a virtual thread. It keeps the responses unless a replica
+/// has failed.
 ///
 /// Responses arrive on any thread. Afterwards one thread at a time reads the rows.
 public final class AsyncRead implements ResponseWaiter {
@@ -80,7 +80,7 @@ public final class AsyncRead implements ResponseWaiter {
 
     /// Whether [#resume] can use the responses.
     public boolean isResumable() {
-        return rows.hasIdenticalResponses();
+        return rows.hasSucceeded();
     }
 
     /// Continues with the responses on a thread that may wait for further ones.

@@ -14,7 +14,12 @@ import io.helenus.sstable.model.ByteWriter;
 /// would make the client wait for a read repair of that replica. Any thread.
 record MirroredRead(LatencySample sample) implements ReplicaReader.Requester {
     /// Sends the copy, unless the replica has enough of them outstanding.
-    static void send(ReplicaClient calls, ReplicaNode node, ReadRequest read, ReadCondition condition, long nowNanos) {
+    static void send(
+            ReplicaClient calls,
+            ReplicaNode node,
+            ReadRequest read,
+            ReadCondition condition,
+            long nowNanos) {
         LatencySample sample = calls.slowReplicas().mirrorRead(node, nowNanos);
         if (sample == null) {
             return;

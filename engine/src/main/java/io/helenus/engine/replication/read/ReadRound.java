@@ -42,7 +42,8 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
     /// The responses of a round.
     ///
     /// @param from the replica of each response
-    public record Result(ReadRequest request, List<ReadResponse> responses, List<ReplicaNode> from) {
+    public record Result(
+            ReadRequest request, List<ReadResponse> responses, List<ReplicaNode> from) {
         public Result {
             responses = List.copyOf(responses);
             from = List.copyOf(from);
@@ -60,7 +61,8 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
         /// If a response to a range ends at a key within a row, how many bytes of it are the key of the row; else 0.
         int rowBytesAt(int section, byte[] key) {
             for (ReadResponse response : responses) {
-                if (response.restRowBytes(section) > 0 && Arrays.equals(key, response.rest(section))) {
+                if (response.restRowBytes(section) > 0
+                        && Arrays.equals(key, response.rest(section))) {
                     return response.restRowBytes(section);
                 }
             }
@@ -174,7 +176,8 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
                     && node.countsFor(level)
                     && slow.isSlow(node, begunNanos)
                     && !isScan()) {
-                MirroredRead.send(client, node, request, reference.currentCondition(), begunNanos);
+                MirroredRead.send(
+                        client, node, request, reference.conditionFor(node, false), begunNanos);
             }
         }
     }
@@ -226,7 +229,7 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
                 synchronized (this) {
                     outstanding++;
                 }
-                new SentRequest(i, begunNanos, request).receive(response, response.length);
+                new SentRequest(i, begunNanos, request).receive(response, response.length, false);
                 return;
             }
         }
@@ -234,10 +237,6 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
 
     public synchronized boolean hasEnough() {
         return failures.isEmpty() && responses.size() >= required;
-    }
-
-    synchronized boolean hasIdenticalResponses() {
-        return hasEnough() && responses.stream().skip(1).allMatch(responses.getFirst()::isSame);
     }
 
     /// Starts a speculative retry, unless enough replicas have responded.
@@ -388,6 +387,7 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
 
         ReadCondition condition = conditionFor(node, nowNanos);
         SentRequest handler = new SentRequest(index, nowNanos, sent);
+        handler.hasStatus = condition.wantsStatus();
         handler.sample = isScan() ? null : slow.sample(node, RequestKind.READ, nowNanos);
         long left = timeoutNanos - (nowNanos - begunNanos);
         if (node.isSelf()) {
@@ -402,7 +402,7 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
         if (profile != null || required == 1) {
             return ReadCondition.NONE;
         }
-        return nowNanos == begunNanos ? reference.conditionFor(node) : reference.currentCondition();
+        return reference.conditionFor(node, nowNanos == begunNanos);
     }
 
     /// Receives the response of one replica.
@@ -412,6 +412,7 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
         private final long atNanos;
         private final ReadRequest sent;
         private @Nullable LatencySample sample; // set before the request is sent
+        private boolean hasStatus; // likewise
 
         SentRequest(int index, long atNanos, ReadRequest sent) {
             this.sent = sent;
@@ -422,10 +423,15 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
 
         @Override
         public void responded(ByteWriter response) {
-            receive(response.array(), response.length());
+            responded(response, false);
         }
 
-        private void receive(byte[] array, int length) {
+        @Override
+        public void responded(ByteWriter response, boolean hasAllTombstones) {
+            receive(response.array(), response.length(), hasAllTombstones);
+        }
+
+        private void receive(byte[] array, int length, boolean hasAllTombstones) {
             if (sample != null) {
                 sample.completed();
             }
@@ -435,6 +441,9 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
             } catch (ReplicaFormatException e) {
                 fail(index, e);
                 return;
+            }
+            if (!hasAllTombstones) {
+                decoder.noteOmittedTombstones();
             }
             complete(index, response);
         }
@@ -446,7 +455,8 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
                 return response;
             }
             long nanos = client.lateAnswers().nanoTime() - atNanos;
-            ReadProfile.Response profiled = decoder.decodeProfiled(node, sent, array, length, nanos);
+            ReadProfile.Response profiled =
+                    decoder.decodeProfiled(node, sent, array, length, nanos);
             profile.add(profiled);
             return profiled.rows();
         }
@@ -470,7 +480,13 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
             ByteBuffer bytes = response.payload();
             byte[] array = new byte[bytes.remaining()];
             bytes.get(array);
-            receive(array, array.length);
+            if (!hasStatus) {
+                receive(array, array.length, false);
+            } else if (array.length > 0) {
+                receive(array, array.length - 1, array[array.length - 1] == 1);
+            } else {
+                fail(index, new ReplicaFormatException("Read response has no status"));
+            }
         }
 
         @Override
@@ -503,11 +519,14 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
         waiting.wake();
     }
 
-    private void fail(int index, RuntimeException failure) {
+    /// @param failure null if the replica gave no reason, which the client sees as a timeout
+    private void fail(int index, @Nullable RuntimeException failure) {
         ReplicaNode node = replicas.get(index);
         synchronized (this) {
             isOutstanding[index] = false;
-            failures.put(node, failure);
+            if (failure != null) {
+                failures.put(node, failure);
+            }
         }
         boolean isOfItsDatacenter = level == ConsistencyLevel.EACH_QUORUM;
         boolean _ =
@@ -549,7 +568,8 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
                     ? client.failures().readTimeout(level, responses.size(), required)
                     : client.failures().readFailure(level, responses.size(), required, failures);
         }
-        assert responders.stream().distinct().count() == responses.size() : "A replica counts twice";
+        assert responders.stream().distinct().count() == responses.size()
+                : "A replica counts twice";
         return new Result(request, responses, responders);
     }
 }

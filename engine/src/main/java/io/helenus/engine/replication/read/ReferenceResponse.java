@@ -40,16 +40,21 @@ final class ReferenceResponse {
     }
 
     /// The condition for a request of the round that is about to be sent, also to the local replica.
-    synchronized ReadCondition conditionFor(ReplicaNode replica) {
-        if (source == null) {
+    ///
+    /// @param mayFollow false for a request that must not wait for the source, such as a speculative retry
+    synchronized ReadCondition conditionFor(ReplicaNode replica, boolean mayFollow) {
+        ReplicaNode first = source;
+        if (first == null) {
             source = replica;
-            return ReadCondition.NONE;
         }
         if (replica.isSelf() || !client.canSelect(replica)) {
             return ReadCondition.NONE;
         }
-        if (response != null || !isWorthFollowing(source, replica)) {
-            return currentCondition();
+        if (payloadBytes >= HASHED_BYTES_MIN) {
+            return new ReadCondition(ReadCondition.Kind.HASH, hash());
+        }
+        if (response != null || first == null || !mayFollow || !isWorthFollowing(first, replica)) {
+            return ReadCondition.NO_HASH;
         }
         if (awaitingHash.isEmpty()) {
             awaitingHash = new ArrayList<>(2);
@@ -57,13 +62,6 @@ final class ReferenceResponse {
         }
         awaitingHash.add(replica);
         return announced;
-    }
-
-    /// The condition for a request that must not wait for the source, such as a speculative retry.
-    synchronized ReadCondition currentCondition() {
-        return payloadBytes < HASHED_BYTES_MIN
-                ? ReadCondition.NONE
-                : new ReadCondition(ReadCondition.Kind.HASH, hash());
     }
 
     private boolean isWorthFollowing(ReplicaNode first, ReplicaNode replica) {

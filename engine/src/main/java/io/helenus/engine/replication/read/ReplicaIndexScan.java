@@ -221,17 +221,17 @@ final class ReplicaIndexScan extends ForwardingCursor {
         ReadRound.Result answered = Preconditions.present(result, "No replica was queried");
         section = which;
         restAt = null;
-        List<ReadResponse> answers = answered.responses();
+        List<ReadResponse> responses = answered.responses();
         if (answered.isIdentical(firstSection + which)) {
-            answers = answers.subList(0, 1);
+            responses = responses.subList(0, 1);
         }
-        if (stale != null && answers.size() > 1) {
-            stale.compare(answers, firstSection + which);
+        if (stale != null && responses.size() > 1) {
+            stale.compare(responses, firstSection + which);
         }
-        RowCursor[] sources = new RowCursor[answers.size()];
+        RowCursor[] sources = new RowCursor[responses.size()];
         for (int i = 0; i < sources.length; i++) {
-            sources[i] = answers.get(i).open(firstSection + which, false);
-            restAt = earlier(restAt, answers.get(i).rest(firstSection + which));
+            sources[i] = responses.get(i).open(firstSection + which, false);
+            restAt = earlier(restAt, responses.get(i).rest(firstSection + which));
         }
         restRowBytes = restAt == null ? 0 : answered.rowBytesAt(firstSection + which, restAt);
         delegate =
@@ -328,9 +328,9 @@ final class ReplicaIndexScan extends ForwardingCursor {
 
     private Named search(List<IndexSearch> some, KeyRange range) {
         List<KeyRange> searched = searched(some, range);
-        List<ReadResponse> answers =
+        List<ReadResponse> responses =
                 rounds.places(sets.get(segment), searched, placesMax).get().responses();
-        return new Named(answers, 0, List.copyOf(some));
+        return new Named(responses, 0, List.copyOf(some));
     }
 
     /// Unites the positions of all branches, up to the key that every branch has reached.
@@ -374,7 +374,8 @@ final class ReplicaIndexScan extends ForwardingCursor {
     }
 
     /// Responses that name the places of one segment, with a section for each search.
-    private record Named(List<ReadResponse> answers, int firstSection, List<IndexSearch> searches) {
+    private record Named(
+            List<ReadResponse> responses, int firstSection, List<IndexSearch> searches) {
         int section(IndexSearch search) {
             return firstSection + searches.indexOf(search);
         }
@@ -440,9 +441,9 @@ final class ReplicaIndexScan extends ForwardingCursor {
     }
 
     /// Up to where all have named what one search finds; null for the end.
-    private static byte @Nullable [] rest(List<ReadResponse> answers, int search, byte[] start) {
+    private static byte @Nullable [] rest(List<ReadResponse> responses, int search, byte[] start) {
         byte[] rest = null;
-        for (ReadResponse answer : answers) {
+        for (ReadResponse answer : responses) {
             rest = earlier(rest, answer.sections() <= search ? start : answer.rest(search));
         }
         return rest;
@@ -489,9 +490,9 @@ final class ReplicaIndexScan extends ForwardingCursor {
     }
 
     /// All that somebody named for a search, up to where all have.
-    private List<byte[]> places(List<ReadResponse> answers, int search, byte @Nullable [] rest) {
+    private List<byte[]> places(List<ReadResponse> responses, int search, byte @Nullable [] rest) {
         List<byte[]> places = new ArrayList<>();
-        for (ReadResponse answer : answers) {
+        for (ReadResponse answer : responses) {
             if (answer.sections() <= search) {
                 continue;
             }

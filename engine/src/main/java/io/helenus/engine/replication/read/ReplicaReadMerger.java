@@ -153,10 +153,10 @@ public final class ReplicaReadMerger implements RowAccess {
         return true;
     }
 
-    /// Whether the requests of [#askForAll] have succeeded with identical responses.
-    boolean hasIdenticalResponses() {
+    /// Whether the requests of [#askForAll] have succeeded.
+    boolean hasSucceeded() {
         return firstRequests != null
-                && firstRequests.rounds().stream().allMatch(ReadRound::hasIdenticalResponses);
+                && firstRequests.rounds().stream().allMatch(ReadRound::hasEnough);
     }
 
     /// Starts with the responses to another merger's [#askForAll], unless the ring has changed since.

@@ -208,7 +208,9 @@ final class ReplicaReads implements ReplicaIndexScan.Rounds {
             gaps = gaps != null && comparison.differsAtFirstSpan() ? gaps.showingMore() : gaps;
         }
         boolean mayLackTombstones =
-                command.table().purgesAfterRepair() && !result.request().grace().isEndless();
+                command.table().purgesAfterRepair()
+                        && !result.request().grace().isEndless()
+                        && round.trailers().mayLackTombstones();
         boolean hasOmissions = round.trailers().hasOmissions();
         boolean compares = hasOmissions || mayLackTombstones || command.table().repairsReads();
         if (result.responses().size() == 1 || !compares) {

@@ -13,12 +13,14 @@ import org.jspecify.annotations.Nullable;
 final class ResponseDecoder {
     // Guarded by this.
     private boolean hasOmissions;
+    private boolean mayLackTombstones;
     private @Nullable Long filterDigest;
     private boolean differInFilteredRows;
 
     /// @param sent the request as this replica got it
     ReadResponse decode(ReadRequest sent, byte[] array, int length) {
-        return new ReadResponse(array, 0, readProjection(sent, array, length), sent.ranges().size());
+        return new ReadResponse(
+                array, 0, readProjection(sent, array, length), sent.ranges().size());
     }
 
     ReadProfile.Response decodeProfiled(
@@ -48,6 +50,15 @@ final class ResponseDecoder {
             }
         }
         return trailerAt;
+    }
+
+    synchronized void noteOmittedTombstones() {
+        mayLackTombstones = true;
+    }
+
+    /// Whether a replica has omitted tombstones for their age, or has not reported that it has not.
+    synchronized boolean mayLackTombstones() {
+        return mayLackTombstones;
     }
 
     /// Whether a response lacks content of unneeded columns.

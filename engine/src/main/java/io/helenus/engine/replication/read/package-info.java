@@ -35,8 +35,8 @@
 ///   replicated one.
 /// - A read of one row or a few ranges sends its requests from the event loop, and runs there again when the responses
 ///   have arrived (`AsyncRead`). No thread waits.
-/// - If that read needs a second round or has too many rows, it continues with its responses on a virtual thread, which
-///   blocks. If the responses differ, it restarts there. Index queries and large scans start there.
+/// - If that read needs a second round or a read repair, or has too many rows, it continues with its responses on a
+///   virtual thread, which blocks. Index queries and large scans start there.
 ///
 /// # Requests and merging
 ///
@@ -52,7 +52,7 @@
 /// # Hashes
 ///
 /// From internode version 9, the coordinator sends the hash of the nearest replica's response to the other replicas. One
-/// with the same response sends an empty one, and any other its rows, so a difference costs no further round trip.
+/// with the same response sends only a status byte, and any other its rows, so a difference costs no further round trip.
 ///
 /// | nearest replica | the hash | to replicas | for responses from |
 /// |---|---|---|---|
@@ -99,8 +99,8 @@
 ///
 /// Replicas omit tombstones older than `gc_grace_seconds` ([io.helenus.engine.replication.replica.protocol.GracePeriod]). Otherwise
 /// read repair would copy them back to replicas that have purged them. With `tombstone_gc` mode `repair`, such a tombstone
-/// may shadow a row on a replica that was down for longer. So if the responses differ, the coordinator repeats the
-/// request with all tombstones, and merges and repairs those responses instead.
+/// may shadow a row on a replica that was down for longer. So if the responses differ and a replica has omitted one,
+/// the coordinator repeats the request with all tombstones, and merges and repairs those responses instead.
 @NullMarked
 package io.helenus.engine.replication.read;
 

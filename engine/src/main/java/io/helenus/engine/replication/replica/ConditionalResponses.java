@@ -29,17 +29,18 @@ public final class ConditionalResponses {
 
     private record Key(Endpoint coordinator, long id) {}
 
-    private record Response(ReplicaRequest request, ByteWriter rows, long hash, long dueNanos) {
+    private record Response(
+            ReplicaRequest request, ByteWriter rows, int status, long hash, long dueNanos) {
         void sendUnlessSame(long coordinatorHash) {
             if (hash == coordinatorHash) {
-                request.respondEmpty();
+                request.responded(new ByteWriter(1).writeByte(status));
             } else {
                 send();
             }
         }
 
         void send() {
-            request.responded(rows);
+            request.responded(rows.writeByte(status));
         }
 
         int heldBytes() {
@@ -65,7 +66,7 @@ public final class ConditionalResponses {
     ReplicaReader.Requester callback(ReplicaRequest request, ReadCondition condition) {
         return switch (condition.kind()) {
             case NONE -> request;
-            case HASH -> new Callback(request, condition, 0);
+            case NO_HASH, HASH -> new Callback(request, condition, 0);
             case HASH_FOLLOWS -> new Callback(request, condition, nanoTime.getAsLong());
         };
     }
@@ -152,9 +153,19 @@ public final class ConditionalResponses {
 
         @Override
         public void responded(ByteWriter rows) {
+            responded(rows, false);
+        }
+
+        @Override
+        public void responded(ByteWriter rows, boolean hasAllTombstones) {
+            int status = hasAllTombstones ? 1 : 0;
+            if (!condition.kind().hasValue()) {
+                request.responded(rows.writeByte(status));
+                return;
+            }
             long hash = ReadCondition.hash(rows.array(), rows.length());
             if (condition.kind() == ReadCondition.Kind.HASH) {
-                new Response(request, rows, hash, 0).sendUnlessSame(condition.value());
+                new Response(request, rows, status, hash, 0).sendUnlessSame(condition.value());
                 return;
             }
             // The longer this read took, the more the other replica's may differ from it.
@@ -162,7 +173,8 @@ public final class ConditionalResponses {
             long wait = WAIT_NANOS_MIN + (now - begunNanos) + WAIT_NANOS_PER_BYTE * rows.length();
             awaitHash(
                     new Key(request.coordinator(), condition.value()),
-                    new Response(request, rows, hash, now + Math.min(wait, WAIT_NANOS_MAX)));
+                    new Response(
+                            request, rows, status, hash, now + Math.min(wait, WAIT_NANOS_MAX)));
         }
 
         @Override

@@ -48,8 +48,13 @@ public final class LocalQueryTask extends ReplicaTask implements ReplicaReader.R
 
     @Override
     public void responded(ByteWriter response) {
+        responded(response, false);
+    }
+
+    @Override
+    public void responded(ByteWriter response, boolean hasAllTombstones) {
         if (finish()) {
-            requester.responded(response);
+            requester.responded(response, hasAllTombstones);
         }
     }
 

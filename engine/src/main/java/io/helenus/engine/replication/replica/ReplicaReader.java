@@ -45,6 +45,11 @@ public final class ReplicaReader {
         /// @param response belongs to the requester from now on
         void responded(ByteWriter response);
 
+        /// @param hasAllTombstones false if the request's grace period may have omitted some
+        default void responded(ByteWriter response, boolean hasAllTombstones) {
+            responded(response);
+        }
+
         void failed(RuntimeException failure);
 
         /// False for a coordinator that knows only the [SSTableTrailer] without work.
@@ -108,7 +113,7 @@ public final class ReplicaReader {
         try {
             // A profile counts one attempt, and the caller may be a virtual thread.
             if (!request.profiled() && writeResponse(request, requester, false, draft)) {
-                requester.responded(draft.out);
+                requester.responded(draft.out, !draft.purge.hasOmittedTombstones);
                 return;
             }
         } catch (RuntimeException e) {
@@ -150,7 +155,7 @@ public final class ReplicaReader {
             requester.failed(e);
             return;
         }
-        requester.responded(draft.out);
+        requester.responded(draft.out, !draft.purge.hasOmittedTombstones);
     }
 
     /// @return false if the read has to continue on a reader thread
@@ -207,13 +212,16 @@ public final class ReplicaReader {
                     }
                     if (!draft.write(
                             writer,
-                            purged(projection.apply(merged, range), range, request.grace()),
+                            purged(projection.apply(merged, range), range, draft.purge),
                             range.reversed)) {
                         break;
                     }
                 } catch (BlockNotCachedException e) {
                     draft.suspend(view, writer);
                     return false;
+                } finally {
+                    draft.purge.hasOmittedTombstones |=
+                            rules != null && view.hasSkippedTombstones();
                 }
             }
             recordSSTables(table, request, view.sstablesRead());
@@ -287,11 +295,11 @@ public final class ReplicaReader {
         }
     }
 
-    private static RowCursor purged(RowCursor all, KeyRange range, GracePeriod grace) {
-        if (grace.isEndless()) {
+    private static RowCursor purged(RowCursor all, KeyRange range, ObservedPurge purge) {
+        if (purge.grace.isEndless()) {
             return all;
         }
-        return range.reversed ? ReversePurge.of(all, grace) : new PurgingCursor(all, grace);
+        return range.reversed ? ReversePurge.of(all, purge) : new PurgingCursor(all, purge);
     }
 
     /// Seeks to a start within a row through that row and its column's header, so that the merge drops the elements that

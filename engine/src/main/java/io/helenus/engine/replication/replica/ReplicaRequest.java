@@ -117,10 +117,6 @@ public final class ReplicaRequest extends ReplicaTask
 
     @Override
     public void applied() {
-        respondEmpty();
-    }
-
-    void respondEmpty() {
         respond(NOTHING);
     }
 

@@ -305,14 +305,19 @@ public final class ReplicaServer {
         ReadCondition condition;
         ReadRequest read;
         try {
-            condition = request.version() >= MessagingVersion.V9 ? ReadCondition.removeFrom(payload) : ReadCondition.NONE;
+            condition =
+                    request.version() >= MessagingVersion.V9
+                            ? ReadCondition.removeFrom(payload)
+                            : ReadCondition.NONE;
             read = ReadRequest.decode(payload);
         } catch (ReplicaFormatException e) {
             request.failed(e);
             return;
         }
-        boolean compares = storage.shortcuts().isEnabled(Shortcut.RESPONSE_HASHES);
-        ranges.read(read, compares ? conditional.callback(request, condition) : request);
+        if (condition.wantsStatus() && !storage.shortcuts().isEnabled(Shortcut.RESPONSE_HASHES)) {
+            condition = ReadCondition.NO_HASH;
+        }
+        ranges.read(read, conditional.callback(request, condition));
     }
 
     private void digest(ReplicaRequest request) {

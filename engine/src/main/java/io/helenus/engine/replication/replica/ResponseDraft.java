@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class ResponseDraft {
     final ByteWriter out = new ByteWriter(256);
     final ResponseProjection projection;
+    final ObservedPurge purge;
     private final ReadRequest request;
     private int section;
     private int sectionAt;
@@ -26,6 +27,7 @@ final class ResponseDraft {
     ResponseDraft(ReadRequest request) {
         this.request = request;
         projection = new ResponseProjection(request);
+        purge = new ObservedPurge(request.grace());
     }
 
     /// The range of the current section; null if the response is complete.

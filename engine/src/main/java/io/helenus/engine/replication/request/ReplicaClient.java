@@ -190,7 +190,8 @@ public final class ReplicaClient {
     }
 
     /// @param requester gets a timeout as a [io.helenus.engine.replication.replica.protocol.RequestDroppedException]
-    public void readLocally(ReadRequest read, long deadlineNanos, ReplicaReader.Requester requester) {
+    public void readLocally(
+            ReadRequest read, long deadlineNanos, ReplicaReader.Requester requester) {
         admission.read(
                 new LocalQueryTask(
                         admission,
@@ -231,11 +232,24 @@ public final class ReplicaClient {
 
     /// Sends a read that has been [adapted][#adapt], and is profiled only if the replica [#canProfile].
     ///
-    /// @param condition is ignored for an older replica, which always sends its rows
+    /// @param condition [ReadCondition#NONE] unless the replica [#canSelect]
     public void read(
-            ReplicaNode from, ReadRequest read, ReadCondition condition, long timeoutNanos, ResponseHandler handler) {
-        if (read.selection() != null || read.gaps() != null || canSelect(from)) {
-            request(from.endpoint(), Verb.READ, MessagingVersion.V9, read.encode(condition), timeoutNanos, handler);
+            ReplicaNode from,
+            ReadRequest read,
+            ReadCondition condition,
+            long timeoutNanos,
+            ResponseHandler handler) {
+        if (condition.wantsStatus()
+                || read.selection() != null
+                || read.gaps() != null
+                || canSelect(from)) {
+            request(
+                    from.endpoint(),
+                    Verb.READ,
+                    MessagingVersion.V9,
+                    read.encode(condition),
+                    timeoutNanos,
+                    handler);
             return;
         }
         int unprojected = read.profiled() ? MessagingVersion.V4 : MessagingVersion.OLDEST;

@@ -57,7 +57,9 @@ final class BatchlogReplicasTest {
                             new UUID(0, i),
                             Endpoint.of("127.0.0." + (i + 1), 7_000),
                             new Location("dc", rack.toUpperCase(Locale.ROOT)));
-            nodes.add(new ReplicaNode(member, i == 0, true, i == 0, Character.isUpperCase(rack.charAt(0))));
+            nodes.add(
+                    new ReplicaNode(
+                            member, i == 0, true, i == 0, Character.isUpperCase(rack.charAt(0))));
         }
         Set<String> seen = new TreeSet<>();
         Random random = new Random(1);

@@ -4,25 +4,35 @@ import io.helenus.gossip.ring.Murmur3Token;
 import io.helenus.sstable.model.ByteWriter;
 import java.nio.ByteBuffer;
 
-/// Lets a replica omit a response that the coordinator already has from another replica. The response is then empty,
-/// which no other one is. Every `READ` request of internode version 9 ends with a condition:
+/// Lets a replica omit a response that the coordinator already has from another replica.
+/// Every `READ` request of internode version 9 ends with a condition:
 ///
 /// | field | type | meaning                                 |
 /// |-------|------|-----------------------------------------|
-/// | value | i64  | see [Kind]; absent for [Kind#NONE]      |
-/// | kind  | u8   | 0 `NONE`, 1 `HASH`, 2 `HASH_FOLLOWS`    |
+/// | value | i64  | see [Kind]; only for kinds 2 and 3      |
+/// | kind  | u8   | the ordinal of the [Kind]               |
+///
+/// Unless the kind is `NONE`, a status byte follows the response, or replaces one that matches the hash. It is 1 if the
+/// replica has omitted no tombstone for its age, else 0. It is not hashed, because replicas purge at different times.
 ///
 /// A `READ_HASH` message has an i64 id and an i64 hash.
 public record ReadCondition(Kind kind, long value) {
     public enum Kind {
         NONE,
+        /// Requests only the status byte.
+        NO_HASH,
         /// The value is the [#hash] of the coordinator's response.
         HASH,
         /// The value is the id of a `READ_HASH` message, which may arrive earlier, later or never.
-        HASH_FOLLOWS
+        HASH_FOLLOWS;
+
+        public boolean hasValue() {
+            return this == HASH || this == HASH_FOLLOWS;
+        }
     }
 
     public static final ReadCondition NONE = new ReadCondition(Kind.NONE, 0);
+    public static final ReadCondition NO_HASH = new ReadCondition(Kind.NO_HASH, 0);
 
     /// Waiting for a hash, and a message for it, cost more than a smaller response.
     public static final int FOLLOWED_BYTES_MIN = 512;
@@ -35,8 +45,12 @@ public record ReadCondition(Kind kind, long value) {
         return Murmur3Token.of(response, 0, length);
     }
 
+    public boolean wantsStatus() {
+        return kind != Kind.NONE;
+    }
+
     void appendTo(ByteWriter request) {
-        if (kind != Kind.NONE) {
+        if (kind.hasValue()) {
             request.writeLong(value);
         }
         request.writeByte(kind.ordinal());
@@ -50,9 +64,9 @@ public record ReadCondition(Kind kind, long value) {
         if (kind < 0 || kind >= KINDS.length) {
             throw new ReplicaFormatException("Read request has an unknown condition: " + kind);
         }
-        if (KINDS[kind] == Kind.NONE) {
+        if (!KINDS[kind].hasValue()) {
             request.limit(request.limit() - 1);
-            return NONE;
+            return KINDS[kind] == Kind.NONE ? NONE : NO_HASH;
         }
         int valueAt = request.limit() - 1 - Long.BYTES;
         ReadCondition condition = new ReadCondition(KINDS[kind], request.getLong(valueAt));

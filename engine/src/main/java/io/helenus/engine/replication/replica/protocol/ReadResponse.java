@@ -137,23 +137,25 @@ public final class ReadResponse {
 
     /// Whether a section has the same bytes in both responses.
     public boolean isSame(ReadResponse other, int section) {
-        return equals(other) || Arrays.equals(
-                array,
-                sections[section],
-                sections[section + 1],
-                other.array,
-                other.sections[section],
-                other.sections[section + 1]);
+        return equals(other)
+                || Arrays.equals(
+                        array,
+                        sections[section],
+                        sections[section + 1],
+                        other.array,
+                        other.sections[section],
+                        other.sections[section + 1]);
     }
 
     /// Whether two answers to the same ranges are the same bytes.
     public boolean isSame(ReadResponse other) {
-        return equals(other) || Arrays.equals(
-                array,
-                sections[0],
-                sections[sections()],
-                other.array,
-                other.sections[0],
-                other.sections[other.sections()]);
+        return equals(other)
+                || Arrays.equals(
+                        array,
+                        sections[0],
+                        sections[sections()],
+                        other.array,
+                        other.sections[0],
+                        other.sections[other.sections()]);
     }
 }

@@ -158,7 +158,8 @@ public final class ReadResponseWriter {
         DeadItems dead = null;
         Kind kind = first;
         while (kind != Kind.END) {
-            boolean isNewRow = kind != Kind.BOUNDARY && !isInRow(cursor, ElementView.rowKeyLength(cursor));
+            boolean isNewRow =
+                    kind != Kind.BOUNDARY && !isInRow(cursor, ElementView.rowKeyLength(cursor));
             boolean mayEnd = last.length() > 0 && (isNewRow || kind == Kind.BOUNDARY);
             if (mayEnd
                     && ((rows > 0 && rows >= rowsMax)
@@ -170,7 +171,8 @@ public final class ReadResponseWriter {
                 isRowCounted = false;
                 rowAt = lengthAt == 0 && last.length() == 0 ? FIRST : out.length();
                 row.clear();
-                row.writeBytes(cursor.keyArray(), cursor.keyOffset(), ElementView.rowKeyLength(cursor));
+                row.writeBytes(
+                        cursor.keyArray(), cursor.keyOffset(), ElementView.rowKeyLength(cursor));
             } else if (kind == Kind.BOUNDARY) {
                 row.clear();
             }

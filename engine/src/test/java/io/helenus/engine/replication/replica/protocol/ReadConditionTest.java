@@ -22,10 +22,9 @@ class ReadConditionTest {
                 byte[] end = random.nextInt(8) == 0 ? KeyRange.RING_END : key();
                 ranges.add(new KeyRange(key(), end, random.nextBoolean()));
             }
+            ReadCondition.Kind kind = ReadCondition.Kind.values()[i % 4];
             ReadCondition condition =
-                    i % 3 == 0
-                            ? ReadCondition.NONE
-                            : new ReadCondition(ReadCondition.Kind.values()[i % 3], random.nextLong());
+                    new ReadCondition(kind, kind.hasValue() ? random.nextLong() : 0);
             ByteBuffer payload = request(ranges).encode(condition);
 
             assertThat(ReadCondition.removeFrom(payload)).isEqualTo(condition);
@@ -36,10 +35,11 @@ class ReadConditionTest {
     @Test
     void anUnknownConditionOrAnOverlongPrefixIsRefused() {
         ByteBuffer payload =
-                request(List.of(new KeyRange(new byte[2], new byte[2], false))).encode(ReadCondition.NONE);
+                request(List.of(new KeyRange(new byte[2], new byte[2], false)))
+                        .encode(ReadCondition.NONE);
         int last = payload.limit() - 1;
-        assertThatThrownBy(() -> ReadCondition.removeFrom(payload.put(last, (byte) 3)))
-                .hasMessage("Read request has an unknown condition: 3");
+        assertThatThrownBy(() -> ReadCondition.removeFrom(payload.put(last, (byte) 4)))
+                .hasMessage("Read request has an unknown condition: 4");
         assertThatThrownBy(() -> ReadRequest.decode(payload.put(last - 2, (byte) 3).limit(last)))
                 .hasMessage("Read request has a shared prefix of 3 bytes after a key of 2 bytes");
     }

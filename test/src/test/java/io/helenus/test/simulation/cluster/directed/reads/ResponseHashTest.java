@@ -34,6 +34,7 @@ final class ResponseHashTest {
 
     private void start(Script script, Map<String, Integer> nodes) {
         script.disableHints();
+        script.cluster.segmentBytes = 2 << 20; // also limits responses
         script.rack = node -> "r" + script.nodes().indexOf(node) % 3;
         script.start(
                 nodes,
@@ -47,7 +48,7 @@ final class ResponseHashTest {
             hashes += frame.verb() == Verb.READ_HASH ? 1 : 0;
             if (frame.isResponseTo(Verb.READ)
                     && hosts.indexOf(frame.from()) % 3 != hosts.indexOf(frame.to()) % 3) {
-                bytesBetweenRacks += frame.payloadBytes();
+                bytesBetweenRacks += frame.payloadBytes() - 1; // without the status
             }
         });
     }
@@ -91,8 +92,13 @@ final class ResponseHashTest {
         for (String query : List.of(SLICE, PARTITION)) {
             requests = 0;
             long began = script.world.now();
-            try (var _ = script.faults.filter(frame -> frame.isRequest(Verb.READ, Verb.READ_HASH) ? ROUND_TRIP : MessageFilter.DELIVER)) {
-                assertThat(script.execute(script.node(0), ALL, query).get(50)).hasToString("[1, 50, 7, null]");
+            try (var _ =
+                    script.faults.filter(frame ->
+                            frame.isRequest(Verb.READ, Verb.READ_HASH)
+                                    ? ROUND_TRIP
+                                    : MessageFilter.DELIVER)) {
+                assertThat(script.execute(script.node(0), ALL, query).get(50))
+                        .hasToString("[1, 50, 7, null]");
             }
             assertThat((script.world.now() - began) / ROUND_TRIP).isEqualTo(1);
             assertThat(requests).isEqualTo(2);
@@ -105,10 +111,24 @@ final class ResponseHashTest {
                 .isEqualTo(7);
     }
 
+    /// The responses of the first two replicas have one hash, although only the second has the tombstone.
+    @Test
+    void anOldTombstoneBehindAnOmittedResponseStillDeletes(Script script) {
+        start(script, Map.of("dc1", 3));
+        script.define("ALTER TABLE t WITH gc_grace_seconds = 1");
+        script.writeOnlyTo(script.node(2), "UPDATE t SET v = 7 WHERE k = 1 AND c = -1");
+        script.writeOnlyTo(script.node(1), "DELETE FROM t WHERE k = 1 AND c = -1");
+        script.sleep(4_000 * MILLI);
+        assertThat(script.execute(script.node(0), ALL, SLICE).getFirst())
+                .hasToString("[1, 0, 1, null]");
+    }
+
     @Test
     void aHashMayBeEarlyOrLost(Script script) {
         start(script, Map.of("dc1", 3));
-        try (var _ = script.faults.filter(frame -> frame.isRequest(Verb.READ) ? ROUND_TRIP : MessageFilter.DELIVER)) {
+        try (var _ =
+                script.faults.filter(
+                        frame -> frame.isRequest(Verb.READ) ? ROUND_TRIP : MessageFilter.DELIVER)) {
             assertThat(script.execute(QUORUM, PARTITION)).hasSize(ROWS);
         }
         assertThat(hashes).isEqualTo(1);
@@ -157,7 +177,11 @@ final class ResponseHashTest {
 
     @Test
     void anOlderReplicaSendsItsRows(Script script) {
-        script.version = node -> node.equals(script.node(0)) ? MessagingVersion.V8 : MessagingVersion.CURRENT;
+        script.version =
+                node ->
+                        node.equals(script.node(0))
+                                ? MessagingVersion.V8
+                                : MessagingVersion.CURRENT;
         start(script, Map.of("dc1", 3));
         script.writeOnlyTo(script.node(0), "DELETE FROM t WHERE k = 1 AND c = 5");
         assertThat(script.execute(script.node(1), ALL, PARTITION)).hasSize(ROWS - 1);
