@@ -39,6 +39,7 @@ public final class ClusterReplicas {
     private Ring ring = Ring.EMPTY;
     private List<RingChange> changes = List.of();
     private Map<String, Replication> replications = Map.of();
+    private Set<UUID> beingRemoved = Set.of(); // never iterated
     private long version;
     private volatile long downDigest;
 
@@ -81,9 +82,20 @@ public final class ClusterReplicas {
     /// @param present nodes that own ranges
     /// @param underWay what is about to change them
     /// @param byKeyspace how the rows of each are replicated
-    public synchronized void changed(
+    public void changed(
             Ring present, List<RingChange> underWay, Map<String, Replication> byKeyspace) {
-        boolean isSameRing = present.equals(ring) && underWay.equals(changes);
+        changed(present, underWay, Set.of(), byKeyspace);
+    }
+
+    /// @param dead the nodes that `removenode` has taken out of the ring, but not yet out of the cluster
+    synchronized void changed(
+            Ring present,
+            List<RingChange> underWay,
+            Set<UUID> dead,
+            Map<String, Replication> byKeyspace) {
+        boolean isSameRing =
+                present.equals(ring) && underWay.equals(changes) && dead.equals(beingRemoved);
+        beingRemoved = dead;
         if (!isSameRing) {
             moved(present, underWay);
         } else if (byKeyspace.equals(replications)) {
@@ -178,6 +190,8 @@ public final class ClusterReplicas {
             Set<Member> gaining = new LinkedHashSet<>(placement.pendingOfRange(i).members());
             if (more != null) { // its ranges are the same: they are those of the ring
                 gaining.addAll(more.writes(last).minus(having).members());
+            } else {
+                gaining.removeIf(member -> isRemovedWithoutSuccessor(member, having, reads));
             }
             List<ReplicaNode> natural = nearestFirst(having);
             List<ReplicaNode> pending = nearestFirst(gaining);
@@ -202,6 +216,20 @@ public final class ClusterReplicas {
                 others == null ? null : new ReplicaCounts(others, location.dataCenter()),
                 placement,
                 sets);
+    }
+
+    /// A former replica stays pending so that reads by the old ring find new writes. If no node has taken its place, all
+    /// natural replicas are in the old ring too, and counting the dead node would only make writes unavailable.
+    private boolean isRemovedWithoutSuccessor(
+            Member member, Replicas natural, ReplicationParams replication) {
+        if (!beingRemoved.contains(member.hostId()) || natural.isEmpty()) {
+            return false;
+        }
+        String datacenter = member.location().dataCenter();
+        Integer factor = replication.factorByDatacenter().get(datacenter);
+        return factor == null
+                ? natural.size() < replication.totalFactor()
+                : natural.countIn(datacenter) < factor;
     }
 
     /// Adds the replicas that leave the ring, unless no other would remain. After a forced decommission a range has no new

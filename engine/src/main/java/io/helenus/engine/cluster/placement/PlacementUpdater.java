@@ -1,17 +1,21 @@
 package io.helenus.engine.cluster.placement;
 
+import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.NodeOperation;
+import io.helenus.engine.cluster.NodeState;
 import io.helenus.engine.schema.KeyspaceSchema;
 import java.util.HashMap;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
 
 /// Applies the cluster metadata to the replica placement, and tracks the oldest epoch whose requests are served. Any
 /// thread.
 public final class PlacementUpdater {
     private final ClusterReplicas replicas;
-    private @Nullable ClusterState layout; // the first with its layout; guarded by this
-    private volatile long oldestServed;
+    private final ServedEpochs served = new ServedEpochs();
 
     /// @param replicas that requests ask
     public PlacementUpdater(ClusterReplicas replicas) {
@@ -20,7 +24,7 @@ public final class PlacementUpdater {
 
     /// This node has followed up to a state.
     public void changed(ClusterState now) {
-        noteLayout(now);
+        served.advance(now);
         Map<String, Replication> keyspaces = new HashMap<>(); // asked, never iterated
         for (KeyspaceSchema keyspace : now.schema().keyspaces().values()) {
             keyspaces.put(
@@ -30,26 +34,19 @@ public final class PlacementUpdater {
                             now.alsoWrittenBy(keyspace),
                             now.readBy(keyspace).equals(keyspace.replication())));
         }
-        replicas.changed(now.ring(), now.ringChanges(), keyspaces);
+        replicas.changed(now.ring(), now.ringChanges(), beingRemoved(now), keyspaces);
     }
 
-    /// Requests by the layout before this one are right as well, older ones perhaps not: see
-    /// [io.helenus.engine.cluster.MembershipChange].
-    private synchronized void noteLayout(ClusterState now) {
-        ClusterState before = layout;
-        if (before != null
-                && before.ring().equals(now.ring())
-                && before.ringChanges().equals(now.ringChanges())
-                && before.relocations().equals(now.relocations())) {
-            return;
-        }
-        layout = now;
-        // After a start, the age of the layout is unknown, so no older epoch is safe.
-        oldestServed = (before == null ? now : before).epoch();
+    private static Set<UUID> beingRemoved(ClusterState state) {
+        return state.nodes().values().stream()
+                .filter(node -> node.state() == NodeState.DEPARTED)
+                .map(ClusterNode::hostId)
+                .filter(hostId -> state.operations().of(hostId) instanceof NodeOperation.Removal)
+                .collect(Collectors.toSet());
     }
 
     /// See [io.helenus.engine.cluster.placement.ClusterEpochs#oldestServed].
     public long oldestServed() {
-        return oldestServed;
+        return served.oldest();
     }
 }

@@ -17,6 +17,7 @@
 /// | `ReplicatedTable` | a table with its placement; statements are bound to it |
 /// | `OwnedRanges` | the ranges that a node owns or is about to own |
 /// | `ClusterEpochs` | the metadata epoch that this node has reached |
+/// | `ServedEpochs` | the oldest epoch whose requests this node serves |
 /// | `SloppyQuorumSubstitutes` | the nodes that store a write for replicas that are down |
 /// | `ViewReplicaPairing` | the view replicas that a base replica updates |
 /// | `RequestTimeouts`, `SpeculativeRetryDelay` | how long requests wait for replicas |

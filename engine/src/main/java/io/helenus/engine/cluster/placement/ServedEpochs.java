@@ -1,0 +1,109 @@
+package io.helenus.engine.cluster.placement;
+
+import io.helenus.engine.cluster.ClusterNode;
+import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.schema.KeyspaceSchema;
+import io.helenus.gossip.ring.Ring;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// Tracks the oldest metadata epoch whose requests a replica serves. Any thread.
+///
+/// A range movement begins with pending replicas, *switches* reads to them, and ends when the former replicas get no more
+/// writes. Only two of its steps make older requests unsafe:
+///
+/// | step | refuses requests from before | because |
+/// |---|---|---|
+/// | the switch | the last change of pending replicas | their writes bypass the new replicas |
+/// | the end | the switch | their reads go to the former replicas |
+///
+/// The driver of a movement waits for all live nodes before both. Other steps may follow each other at once, and refuse
+/// nothing: the start or abort of a movement, and a change of address. The ring and each keyspace move independently.
+final class ServedEpochs {
+    /// The epochs of the last changes to the ring, or to one keyspace's replication.
+    private static final class History {
+        long switched;
+        long changed;
+    }
+
+    private final History ring = new History(); // guarded by this, as the next three
+    private final Map<String, History> keyspaces = new HashMap<>();
+    private @Nullable ClusterState last;
+    private long lastSwitch;
+    private volatile long oldest;
+
+    long oldest() {
+        return oldest;
+    }
+
+    synchronized void advance(ClusterState now) {
+        ClusterState before = last;
+        last = now;
+        if (before == null) { // the age of the placement is unknown, so no older epoch is safe
+            oldest = now.epoch();
+            return;
+        }
+        // A snapshot may hide a switch among the entries that it skips.
+        boolean hasGap = now.epoch() > before.epoch() + 1;
+        long ringChanged = ring.changed;
+        if (!before.ring().equals(now.ring()) || !before.ringChanges().equals(now.ringChanges())) {
+            if (hasGap || !hasSameOwners(before.ring(), now.ring())) {
+                recordSwitch(ring, lastSwitch, now.epoch());
+            } else if (!writesToFormerReplicas(now)) {
+                refuseBefore(ring.switched);
+            }
+            ring.changed = now.epoch();
+        }
+        for (KeyspaceSchema keyspace : now.schema().keyspaces().values()) {
+            KeyspaceSchema old = before.schema().keyspace(keyspace.name());
+            if (old == null || !isRelocationStep(before, old, now, keyspace)) {
+                continue;
+            }
+            History history = keyspaces.computeIfAbsent(keyspace.name(), _ -> new History());
+            if (hasGap || !before.readBy(old).equals(now.readBy(keyspace))) {
+                recordSwitch(history, ringChanged, now.epoch());
+            } else {
+                refuseBefore(history.switched);
+            }
+            history.changed = now.epoch();
+        }
+        keyspaces.keySet().retainAll(now.schema().keyspaces().keySet());
+    }
+
+    /// @param dependency the epoch of another change on which the new replicas depend
+    private void recordSwitch(History history, long dependency, long epoch) {
+        refuseBefore(Math.max(history.changed, dependency));
+        history.switched = epoch;
+        lastSwitch = epoch;
+    }
+
+    private synchronized void refuseBefore(long epoch) {
+        oldest = Math.max(oldest, epoch);
+    }
+
+    private static boolean isRelocationStep(
+            ClusterState before, KeyspaceSchema old, ClusterState now, KeyspaceSchema keyspace) {
+        String name = keyspace.name();
+        return !Objects.equals(before.relocations().get(name), now.relocations().get(name))
+                || !Objects.equals(before.alsoWrittenBy(old), now.alsoWrittenBy(keyspace));
+    }
+
+    private static boolean writesToFormerReplicas(ClusterState state) {
+        ClusterNode subject = state.nextToMove();
+        return subject != null && !state.isStreamingFor(subject);
+    }
+
+    /// Whether two rings differ at most in addresses.
+    private static boolean hasSameOwners(Ring one, Ring other) {
+        boolean isSame = one.tokenCount() == other.tokenCount();
+        for (int i = 0; isSame && i < one.tokenCount(); i++) {
+            isSame =
+                    one.token(i) == other.token(i)
+                            && one.owner(i).hostId().equals(other.owner(i).hostId())
+                            && one.owner(i).location().equals(other.owner(i).location());
+        }
+        return isSame;
+    }
+}
