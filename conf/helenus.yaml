@@ -256,9 +256,9 @@
 # A node that is down or full for longer gets no more hints, and automatic repair catches it up when it is back.
 # max_hint_window: 3h
 
-# The replay rate per second to one node, shared by all nodes that replay to it (0 is unlimited), and the
-# number of nodes that this node replays to concurrently.
-# hinted_handoff_throttle: 1MiB
+# The replay rate per second to one node, shared by all nodes that replay to it (0 leaves it to pacing_enabled),
+# and the number of nodes that this node replays to concurrently.
+# hinted_handoff_throttle: 0MiB
 # max_hints_delivery_threads: 2
 
 # Where hints are stored. Default: "hints" in the data directory. min_free_space_per_drive also applies to this disk.
@@ -591,8 +591,8 @@
 
 ## Unattended operations
 
-# Slow streaming, repair, flushes and compaction while they raise the p99 latency of clients by more than half, and slow
-# writers while compaction is far behind; see manual/operate/streaming.md.
+# Slow streaming, repair, hint replay, flushes and compaction while they raise the p99 latency of clients by more than half,
+# and slow writers while compaction is far behind; see manual/operate/streaming.md.
 # pacing_enabled: true
 
 # How often the node deletes snapshots whose TTL has passed. "nodetool expiresnapshots" does it at once.

@@ -291,7 +291,7 @@ public final class Setting<T> {
                     durations(Duration.ZERO, Duration.ofDays(36_500)),
                     Duration.ofHours(3));
     public static final Setting<Long> HINTED_HANDOFF_THROTTLE =
-            of("hinted_handoff_throttle", sizes(0, TIB, 1), MIB);
+            of("hinted_handoff_throttle", sizes(0, TIB, 1), 0L);
     public static final Setting<Integer> MAX_HINTS_DELIVERY_THREADS =
             of("max_hints_delivery_threads", integers(1, 1024), 2);
     public static final Setting<Path> HINTS_DIRECTORY =

@@ -407,6 +407,7 @@ final class NodeInternode implements Internode, AutoCloseable {
                 agreed.follow(found.answered(), messenger.epochOf(found.answered()));
                 agreed.servingStop().requireServing();
                 agreed.registerAddress();
+                SeedDiscovery.awaitPeers(service, contacts(found).stream().filter(this::isMember));
             }
             if (isJoining) {
                 agreed.enter(new JoiningGossip(found));

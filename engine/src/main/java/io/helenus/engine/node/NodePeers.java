@@ -5,7 +5,9 @@ import static io.helenus.engine.node.service.ShutdownPhase.JOBS;
 import static io.helenus.engine.node.service.ShutdownPhase.MESSAGING;
 
 import io.helenus.engine.cluster.gossip.GossipListener;
+import io.helenus.engine.cluster.gossip.GossipService;
 import io.helenus.engine.cluster.gossip.LocalState;
+import io.helenus.engine.cluster.health.HintBacklogs;
 import io.helenus.engine.cluster.messaging.Messenger;
 import io.helenus.engine.cluster.messaging.Timing;
 import io.helenus.engine.cluster.messaging.connection.InternodeTls;
@@ -24,6 +26,7 @@ import io.helenus.engine.node.tables.LocalNode;
 import io.helenus.engine.node.tables.PeerTableSource;
 import io.helenus.engine.node.threads.NodeThreads;
 import io.helenus.engine.replication.Coordinator;
+import io.helenus.engine.replication.hints.BackloggedHosts;
 import io.helenus.engine.schema.system.VirtualTable;
 import io.helenus.engine.server.admin.AdminRoute;
 import io.helenus.engine.server.admin.NodeControl;
@@ -91,6 +94,7 @@ final class NodePeers implements NodeService {
             LatencyPacer pacer)
             throws IOException {
         NodeMetadata agreed = opened.agreed();
+        node.hints().rules().paceWith(pacer::delayNanos);
         replayHints(node);
         if (options.settings().storagePort() == 0) {
             if (agreed.hasOthers()) {
@@ -101,7 +105,10 @@ final class NodePeers implements NodeService {
         List<GossipListener> allListeners =
                 new ArrayList<>(List.of(local.peerFacts(), newClusterEvents(node), node.health()));
         allListeners.addAll(listeners);
-        NodeInternode.Identity identity = newIdentity(node, local, viewBuilds, standby);
+        HintBacklogs backlogs = newHintBacklogs(node);
+        allListeners.add(backlogs);
+        NodeInternode.Identity identity =
+                newIdentity(node, local, viewBuilds, List.of(standby, node.health(), backlogs));
         Coordinator coordinator = node.coordinator();
         RangeMovements moves = newMovements(node, pacer);
         agreed.membership().movesRowsWith(moves, () -> coordinator.handOver(node.hints()));
@@ -132,6 +139,18 @@ final class NodePeers implements NodeService {
         }
     }
 
+    private HintBacklogs newHintBacklogs(NodeContext node) {
+        BackloggedHosts hosts = node.hints().backlogged();
+        hosts.onChange(() -> {
+            NodeInternode others = internode;
+            if (others != null && messenger.isStarted()) {
+                var _ = others.gossip().thenAccept(GossipService::publish);
+            }
+        });
+        return new HintBacklogs(
+                hosts::snapshot, node.coordinator().environment().replicas()::all, node.nanoTime());
+    }
+
     private ClusterEvents newClusterEvents(NodeContext node) {
         ClusterEvents events = new ClusterEvents(node.schemas().hostId(), ports::publish);
         node.cluster().follow(events::changed);
@@ -139,7 +158,7 @@ final class NodePeers implements NodeService {
     }
 
     private NodeInternode.Identity newIdentity(
-            NodeContext node, LocalNode local, ViewBuildStatus viewBuilds, LocalState standby) {
+            NodeContext node, LocalNode local, ViewBuildStatus viewBuilds, List<LocalState> states) {
         return new NodeInternode.Identity(
                 options.settings().clusterName(),
                 LocalNode.PARTITIONER,
@@ -152,7 +171,7 @@ final class NodePeers implements NodeService {
                         node.disks(),
                         ports::acceptsClients,
                         viewBuilds::unbuilt,
-                        List.of(standby, node.health()),
+                        states,
                         node.nanoTime()));
     }
 

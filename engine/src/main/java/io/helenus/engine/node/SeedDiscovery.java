@@ -35,6 +35,7 @@ import org.slf4j.LoggerFactory;
 final class SeedDiscovery {
     private static final Logger LOG = LoggerFactory.getLogger(SeedDiscovery.class);
     private static final long ROUND_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final long PEERS_NANOS = TimeUnit.SECONDS.toNanos(2);
     private static final long OWNER_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     /// Gossip intervals within which an established cluster contacts a seed that it misses.
@@ -135,6 +136,12 @@ final class SeedDiscovery {
             }
             pause(1);
         }
+    }
+
+    /// Waits briefly for the gossip of the nodes that a seed sees up. A restarted node's first read then knows whether
+    /// hints are waiting for it, and can use the other replicas.
+    static void awaitPeers(GossipService gossip, Stream<Endpoint> peers) throws IOException {
+        var _ = await(gossip.awaitUp(peers.toList(), PEERS_NANOS));
     }
 
     /// No seed is in a cluster, and this node has the lowest address of all that are known.

@@ -32,7 +32,9 @@ public enum StateKey {
     /// Describes a node that waits outside the ring, to join it or as a spare; empty once it has registered.
     STANDBY(14),
     /// The conditions that keep a live node from reading, writing or streaming.
-    IMPAIRMENTS(15);
+    IMPAIRMENTS(15),
+    /// The nodes for which this one has a backlog of hints.
+    HINT_BACKLOGS(16);
 
     private static final StateKey[] BY_NUMBER = new StateKey[values().length + 1];
 

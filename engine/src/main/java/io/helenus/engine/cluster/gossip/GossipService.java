@@ -13,6 +13,7 @@ import io.helenus.gossip.exchange.NodeView;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -24,6 +25,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,6 +33,9 @@ import org.slf4j.LoggerFactory;
 /// Runs a node's gossip; see the package. Any thread.
 public final class GossipService {
     private static final Logger LOG = LoggerFactory.getLogger(GossipService.class);
+    private static final int FAN_OUT = 8;
+    private static final long POLL_NANOS = 5_000_000;
+    private static final long REPEAT_NANOS = 50 * POLL_NANOS;
 
     private final GossipEnvironment environment;
     private final long intervalNanos;
@@ -113,6 +118,47 @@ public final class GossipService {
     /// Starts an exchange with a node now.
     public void exchangeWith(Endpoint endpoint) {
         post(() -> perform(gossiper.exchangeWith(endpoint, nanoTime(), wallMicros())));
+    }
+
+    /// Spreads a change of the local state without waiting for the next ticks.
+    public void publish() {
+        post(() -> {
+            if (gossiper.isMember()) {
+                environment.local().tell(gossiper::set);
+                exchangeWithSome(live);
+            }
+        });
+    }
+
+    /// Exchanges state with nodes that are known to run, until all are marked up or a time has passed.
+    public CompletionStage<Void> awaitUp(Collection<Endpoint> peers, long timeoutNanos) {
+        CompletableFuture<Void> done = new CompletableFuture<>();
+        post(() -> pollUp(new TreeSet<>(peers), 0, timeoutNanos, done));
+        return done;
+    }
+
+    private void pollUp(
+            SortedSet<Endpoint> missing,
+            long waitedNanos,
+            long timeoutNanos,
+            CompletableFuture<Void> done) {
+        missing.removeIf(this::isUp);
+        if (missing.isEmpty() || waitedNanos >= timeoutNanos) {
+            boolean _ = done.complete(null);
+            return;
+        }
+        if (waitedNanos % REPEAT_NANOS == 0) {
+            exchangeWithSome(missing);
+        }
+        Runnable again = () -> pollUp(missing, waitedNanos + POLL_NANOS, timeoutNanos, done);
+        environment.timer().after(POLL_NANOS, () -> post(again));
+    }
+
+    /// With those that follow this node by address, so that all nodes together spread the load.
+    private void exchangeWithSome(SortedSet<Endpoint> peers) {
+        Stream.concat(peers.tailSet(self).stream(), peers.headSet(self).stream())
+                .limit(FAN_OUT)
+                .forEach(peer -> perform(gossiper.exchangeWith(peer, nanoTime(), wallMicros())));
     }
 
     /// See [Gossiper#claimFounding].

@@ -12,6 +12,8 @@
 ///
 /// The result is as old as gossip, a few seconds, so a replica still checks each request itself.
 ///
+/// A replica that awaits hints keeps all its capabilities; [HintBacklogs] only moves reads to other replicas.
+///
 /// The gossip state `IMPAIRMENTS` has the names of those that only the node itself can see, separated by commas. It is
 /// absent until there is one, and on releases up to 1.0. Readers ignore unknown names.
 @NullMarked

@@ -136,6 +136,7 @@ public final class ClusterReplicas {
         for (ReplicaNode before : nodes.values()) {
             ReplicaNode now = next.get(before.member().hostId());
             if (now != null && !now.endpoint().equals(before.endpoint())) {
+                now.setStaleness(before.staleness());
                 before.setUp(false); // work in progress must not reach the address's next owner
             }
         }

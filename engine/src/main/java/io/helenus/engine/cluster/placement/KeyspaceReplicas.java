@@ -90,10 +90,10 @@ public final class KeyspaceReplicas {
         return rangeEnd < token ? bucketEnd : Math.min(rangeEnd, bucketEnd);
     }
 
-    /// Whether this node has every key, though not alone.
-    public boolean areAllHere() {
+    /// Whether [ReplicaSet#prefersSelf] holds for every range.
+    public boolean prefersSelf(ConsistencyLevel level) {
         for (ReplicaSet set : layout.sets) {
-            if (!set.hasSelf()) {
+            if (!set.prefersSelf(level)) {
                 return false;
             }
         }

@@ -127,7 +127,7 @@ final class ReplicaLatency {
     }
 
     /// 0 if it is not known.
-    private long readNanos(long now) {
+    long readNanos(long now) {
         return now - readAtNanos > REMEMBERED_NANOS ? 0 : readNanos;
     }
 

@@ -14,6 +14,7 @@ public final class ReplicaNode {
     private final boolean isInLocalRack;
     private volatile boolean up;
     private volatile boolean rejectsWrites;
+    private volatile Staleness staleness = Staleness.NONE;
 
     /// @param isSelf whether it is this node
     public ReplicaNode(
@@ -69,6 +70,21 @@ public final class ReplicaNode {
 
     public void setTakesWrites(boolean takes) {
         rejectsWrites = !takes;
+    }
+
+    /// Whether some node has a backlog of hints for it, so that reads prefer other replicas.
+    public boolean awaitsHints() {
+        return staleness != Staleness.NONE;
+    }
+
+    Staleness staleness() {
+        return staleness;
+    }
+
+    public void setStaleness(Staleness now) {
+        if (staleness != now) { // all event loops read this object
+            staleness = now;
+        }
     }
 
     void setUp(boolean now) {

@@ -109,6 +109,25 @@ public final class ReplicaSet {
         return natural.length > 0 && natural[0].isSelf();
     }
 
+    /// Whether this node is the best replica for a read that needs only one.
+    public boolean prefersSelf(ConsistencyLevel level) {
+        return hasSelf() && (!natural[0].awaitsHints() || fresherThan(natural[0].staleness(), level) == 0);
+    }
+
+    /// Whether the speculative retry of a read that needs one replica would go to one that is catching up after an outage,
+    /// although the first request has not.
+    public boolean hasOnlyStaleSpares(ConsistencyLevel level) {
+        return fresherThan(Staleness.OUTAGE, level) == 1 && alive(level) > 1;
+    }
+
+    private int fresherThan(Staleness limit, ConsistencyLevel level) {
+        int count = 0;
+        for (ReplicaNode node : natural) {
+            count += node.isUp() && node.countsFor(level) && limit.isWorseThan(node.staleness()) ? 1 : 0;
+        }
+        return count;
+    }
+
     /// How many are up, of those that count for a level.
     int alive(ConsistencyLevel level) {
         int alive = 0;

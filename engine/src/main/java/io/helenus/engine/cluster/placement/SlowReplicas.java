@@ -40,6 +40,10 @@ public final class SlowReplicas {
     /// A slow node that keeps a request this long is worse than one in another data centre.
     private static final long STALLED_NANOS = 200_000_000;
 
+    /// Traffic between racks is billed, so a lower average latency does not move reads out of this node's rack. One late
+    /// response would otherwise move them all, until the average is forgotten.
+    private static final long OTHER_RACK_NANOS = 100_000_000;
+
     private static final long PING_INTERVAL_NANOS = 50_000_000;
     private static final long PING_TIMEOUT_NANOS = 2_000_000_000L;
     private static final int PINGED_PEERS = 2;
@@ -168,14 +172,35 @@ public final class SlowReplicas {
                 && (isBeside(node, nearer) || isStalled(nearer.latency.verdict()));
     }
 
-    /// As [#replaces], but a remote replica also gives way to one of its data centre that reads much faster on average.
+    /// Whether a replica neither awaits hints nor is avoided.
+    public boolean suitsReads(ReplicaNode node, long nowNanos) {
+        return !node.awaitsHints() && !isAvoided(node, nowNanos);
+    }
+
+    /// As [#replaces], but a fresher replica comes first unless it has stalled, and a remote replica also
+    /// gives way to one of its data centre that reads much faster on average.
     public boolean replacesForRead(ReplicaNode node, ReplicaNode nearer, long nowNanos) {
+        if (node.staleness() != nearer.staleness()) {
+            boolean isFresher = nearer.staleness().isWorseThan(node.staleness());
+            if (!isStalled(verdict(isFresher ? node : nearer, nowNanos))) {
+                return isFresher;
+            }
+        }
         if (isAvoided(nearer, nowNanos) != isAvoided(node, nowNanos)) {
             return replaces(node, nearer, nowNanos);
         }
         return !nearer.isSelf()
                 && node.latency.readsMuchFasterThan(nearer.latency, nowNanos)
-                && isBeside(node, nearer);
+                && isBeside(node, nearer)
+                && (!leavesRack(node, nearer)
+                        || nearer.latency.readNanos(nowNanos) >= OTHER_RACK_NANOS);
+    }
+
+    private boolean leavesRack(ReplicaNode node, ReplicaNode nearer) {
+        ReplicaNode self = self();
+        return self != null
+                && self.member().location().equals(nearer.member().location())
+                && !node.rack().equals(nearer.rack());
     }
 
     /// Whether a read that this node could serve alone, but not from memory, should be able to use other replicas. Late
@@ -291,13 +316,18 @@ public final class SlowReplicas {
         return node.endpoint().address().getHostAddress();
     }
 
-    /// A line for each live node that is slow.
+    /// A line for each live node that is slow or awaits hints.
     public List<String> notices() {
         List<String> lines = new ArrayList<>();
         for (ReplicaNode node : nodes.get()) {
             Verdict verdict = verdict(node, nanoTime.getAsLong());
             if (node.isUp() && verdict.isSlow()) {
                 lines.add(describe(node, verdict.causes()));
+            }
+            if (node.isUp() && node.awaitsHints()) {
+                lines.add(
+                        "Replica %s is waiting for hints. Reads prefer other replicas"
+                                .formatted(address(node)));
             }
         }
         return lines;

@@ -10,7 +10,7 @@
 /// | `Replication` | a keyspace's replication, and the second one that applies while it is being changed |
 /// | `ReplicaLayout` | the placement at one cluster state, shared by keyspaces with equal replication |
 /// | `ReplicaSet` | the replicas of one range, nearest first |
-/// | `ReplicaNode` | one node: address, location and liveness |
+/// | `ReplicaNode`, `Staleness` | one node: address, location, liveness and missed writes |
 /// | `SlowReplicas` | detects the nodes that are up but slow, and says which replicas to avoid |
 /// | `ReplicaLatency`, `LatencyWindow`, `LatencySample`, `RequestKind` | its measurements of one node |
 /// | `ReplicaCounts` | the number of replicas that each consistency level requires |
@@ -23,7 +23,7 @@
 /// | `RequestTimeouts`, `SpeculativeRetryDelay` | how long requests wait for replicas |
 ///
 /// The metadata and gossip threads update the placement. Any thread reads it, through immutable snapshots; only a
-/// node's liveness and latency change in place.
+/// node's liveness, health and latency change in place.
 ///
 /// # Slow replicas
 ///
@@ -49,7 +49,10 @@
 ///
 /// A verdict only changes the order of the replicas, and only a preferred proposer shares its own. A request that needs a slow
 /// replica still uses it. Between healthy remote replicas of a data centre, reads follow a moving average of their
-/// latency if one is over twice as fast.
+/// latency if one is over twice as fast. They leave the coordinator's rack for that only above 100 ms.
+///
+/// A replica that [awaits hints][io.helenus.engine.cluster.health.HintBacklogs] comes after a slow or distant one for reads,
+/// unless that one has stalled.
 @NullMarked
 package io.helenus.engine.cluster.placement;
 

@@ -69,6 +69,11 @@ final class HintLog {
         return all.peekFirst();
     }
 
+    /// 0 for a file of an earlier process, until it has been scanned.
+    int hintsInLastFile() {
+        return all.isEmpty() ? 0 : all.getLast().hints;
+    }
+
     /// The number of the last file there ever was.
     long lastNumber() {
         return lastNumber;

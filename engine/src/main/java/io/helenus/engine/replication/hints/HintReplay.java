@@ -8,13 +8,12 @@ import java.nio.file.NoSuchFileException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Replays to one host the hints that existed when the replay began, oldest first: it sends a page, waits for all
-/// responses, saves its position, and pauses as the throttle requires. Confined to the owner executor.
+/// responses, saves its position, and pauses as its [ReplayRate] requires. Confined to the owner executor.
 final class HintReplay {
     private static final Logger LOG = LoggerFactory.getLogger(HintReplay.class);
     private static final int HINTS_MAX = 1024;
@@ -22,16 +21,12 @@ final class HintReplay {
     /// After so many attempts a hint no longer holds up the later ones.
     private static final int FIRST_LEFT_MAX = 3;
 
-    private static final long BYTES_MIN = 1 << 10;
-    private static final long BYTES_MAX = 1 << 20;
-    private static final int PAGES_A_SECOND = 8;
+    private static final long BYTES_MAX = ReplayRate.PAGE_BYTES_MAX;
     private static final long MEMORY_RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
-    private static final double SECOND_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /// What a replay needs of the hints that it is a part of.
     ///
     /// @param mayGoOn asked before each page
-    /// @param bytesPerSecond that may be sent; 0 for no limit
     /// @param later runs something on the owner after so many nanoseconds, 0 for as soon as possible
     record Context(
             HintsEnvironment environment,
@@ -39,7 +34,7 @@ final class HintReplay {
             LogLimiter limiter,
             Hints.Delivery delivery,
             BooleanSupplier mayGoOn,
-            LongSupplier bytesPerSecond,
+            ReplayRate rate,
             Later later) {}
 
     /// A timer whose actions run on the owner.
@@ -174,9 +169,7 @@ final class HintReplay {
 
     /// Null at the end of the file, and empty if there is no memory for the next hint.
     private @Nullable HintPage fill(HintReader from) throws IOException {
-        long rate = context.bytesPerSecond().getAsLong();
-        long bytesMax =
-                rate == 0 ? BYTES_MAX : Math.clamp(rate / PAGES_A_SECOND, BYTES_MIN, BYTES_MAX);
+        long bytesMax = context.rate().pageBytes();
         long nowSeconds = TimeUnit.MILLISECONDS.toSeconds(context.environment().wallMillis());
         HintPage page = new HintPage();
         while (page.size() < HINTS_MAX && page.bytes() < bytesMax) {
@@ -256,10 +249,8 @@ final class HintReplay {
             finish(false);
             return;
         }
-        long rate = context.bytesPerSecond().getAsLong();
-        long due = rate == 0 ? 0 : (long) (page.bytes() * SECOND_NANOS / rate);
         long passed = context.environment().nanoTime().getAsLong() - beganNanos;
-        context.later().run(Math.max(0, due - passed), this::run);
+        context.later().run(context.rate().pauseNanos(page.bytes(), passed), this::run);
     }
 
     /// Copies the unacknowledged hints of a page to the end of the log. A failure does not show that a hint is faulty: a

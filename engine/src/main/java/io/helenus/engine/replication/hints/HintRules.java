@@ -2,6 +2,7 @@ package io.helenus.engine.replication.hints;
 
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// The run-time settings of hinted handoff: which hints are stored, and how fast they are replayed. An operator may
@@ -13,6 +14,7 @@ public final class HintRules {
     private volatile boolean isDiskFull;
     private volatile long windowMillis;
     private volatile long throttleBytes;
+    private volatile LongUnaryOperator pacer = _ -> 0;
     private volatile Set<String> disabledDatacenters;
 
     HintRules(HintsOptions options) {
@@ -98,6 +100,15 @@ public final class HintRules {
                     "The throttle is %s bytes a second, must be 0 or more".formatted(bytes));
         }
         throttleBytes = bytes;
+    }
+
+    /// @param delayNanos counts replayed bytes, and returns the pause that protects the latency of clients
+    public void paceWith(LongUnaryOperator delayNanos) {
+        pacer = delayNanos;
+    }
+
+    long pacingNanos(long bytes) {
+        return pacer.applyAsLong(bytes);
     }
 
     /// Data centres whose hosts get no new hints, sorted.

@@ -93,6 +93,7 @@ public final class Hints {
     private final HintRules rules;
     private final LogLimiter limiter;
     private final HintCounts counts = new HintCounts();
+    private final BackloggedHosts backlogged = new BackloggedHosts();
     private final HintQueue queue = new HintQueue(QUEUE_BYTES_MAX);
     private final AtomicBoolean isTurnDue = new AtomicBoolean();
     private final ConcurrentSkipListMap<UUID, HostHints> hosts = new ConcurrentSkipListMap<>();
@@ -133,7 +134,7 @@ public final class Hints {
                 .forEach((host, files) -> {
                     HintLog log = new HintLog(host, options, rules, environment, limiter, counts);
                     files.forEach(log::add);
-                    hosts.put(host, new HostHints(host, log, now));
+                    hosts.put(host, new HostHints(host, log, backlogged, now));
                 });
         for (HostHints host : hosts.values()) {
             if (rules.exceededLimit(host, now) != null) {
@@ -223,6 +224,7 @@ public final class Hints {
                         new HostHints(
                                 host,
                                 new HintLog(host, options, rules, environment, limiter, counts),
+                                backlogged,
                                 nowMillis));
     }
 
@@ -232,6 +234,8 @@ public final class Hints {
         known.setUp(up, environment.wallMillis());
         if (up) {
             replaySoon(known);
+        } else if (known.pending() != null) {
+            var _ = own(known::publish); // its stray hints are a backlog now
         }
     }
 
@@ -298,6 +302,10 @@ public final class Hints {
     /// What is kept for whom, by host id.
     public List<PendingHints> pending() {
         return hosts.values().stream().map(HostHints::pending).filter(Objects::nonNull).toList();
+    }
+
+    public BackloggedHosts backlogged() {
+        return backlogged;
     }
 
     public Deliveries deliveries() {
@@ -529,7 +537,7 @@ public final class Hints {
                                 limiter,
                                 sender,
                                 () -> mayDeliver(host),
-                                this::bytesPerSecond,
+                                new ReplayRate(rules, members),
                                 this::later),
                         all -> ended(host, all));
         host.replay = replay;
@@ -547,12 +555,6 @@ public final class Hints {
                         before.ended() + ended);
     }
 
-    /// Others deliver to the same host, too.
-    private long bytesPerSecond() {
-        long all = rules.throttleBytes();
-        return all == 0 ? 0 : Math.max(1, all / Math.max(1, members.count() - 1));
-    }
-
     private void ended(HostHints host, boolean all) {
         count(-1, 1);
         host.replay = null;
@@ -562,7 +564,7 @@ public final class Hints {
             hosts.remove(host.host);
         }
         int doublings = isLeaving ? Math.min(host.failures, LEAVING_FAILURES_MAX) : host.failures;
-        plan(host, all && !isLeaving ? PERIOD_NANOS : RETRY.nanos(doublings));
+        plan(host, all && !isLeaving && !host.hasBacklog() ? PERIOD_NANOS : RETRY.nanos(doublings));
         for (HostHints next : List.copyOf(waiting)) {
             if (deliveries.running() < options.deliveriesMax()) {
                 waiting.remove(next);

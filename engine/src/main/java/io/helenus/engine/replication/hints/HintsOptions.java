@@ -61,14 +61,14 @@ public record HintsOptions(
                 roomBytesMin);
     }
 
-    /// Cassandra's defaults.
+    /// Cassandra's defaults, except for the throttle.
     public static HintsOptions defaults(Path directory) {
         return new HintsOptions(
                 directory,
                 true,
                 Set.of(),
                 Duration.ofHours(3),
-                MIB,
+                0,
                 2,
                 Duration.ofSeconds(10),
                 128 * MIB,

@@ -1,5 +1,6 @@
 package io.helenus.engine.replication.hints;
 
+import io.helenus.engine.cluster.placement.Staleness;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -8,8 +9,12 @@ import org.jspecify.annotations.Nullable;
 final class HostHints {
     private static final long UP = Long.MAX_VALUE;
 
+    /// Fewer hints for a live host are stray timeouts, which must not move the reads of a busy cluster.
+    private static final int BACKLOG_HINTS_MIN = 16;
+
     final UUID host;
     final HintLog log;
+    private final BackloggedHosts backlogged;
     private volatile long downSinceMillis;
     private volatile long rejectsSinceMillis = UP;
     private volatile @Nullable PendingHints pending;
@@ -29,12 +34,21 @@ final class HostHints {
     /// Of the owner: how often in a row the first hint was the one that the host did not take.
     int firstLeft;
 
+    /// Of the owner: the number of the last file of the backlog.
+    private long backlogEnd = -1;
+
+    /// Of the owner: the number of the last file that this process wrote before or during an outage of the host.
+    private long outageEnd = -1;
+
     /// @param nowMillis since when it is down, as far as is known
-    HostHints(UUID host, HintLog log, long nowMillis) {
+    HostHints(UUID host, HintLog log, BackloggedHosts backlogged, long nowMillis) {
+        this.backlogged = backlogged;
         this.host = host;
         this.log = log;
         downSinceMillis = nowMillis;
-        publish();
+        if (!log.isEmpty()) { // else the caller may not be the owner
+            publish();
+        }
     }
 
     /// Any thread.
@@ -82,5 +96,26 @@ final class HostHints {
     /// Lets other threads see what the log has now.
     void publish() {
         pending = log.pending();
+        boolean isAway = !isUp() || !takesWrites();
+        if (isAway && log.hintsInLastFile() > 0) {
+            outageEnd = log.lastNumber();
+        }
+        if (isAway || log.hintsInLastFile() >= BACKLOG_HINTS_MIN) {
+            backlogEnd = log.lastNumber();
+        }
+        backlogged.set(host, staleness());
+    }
+
+    /// On the owner.
+    boolean hasBacklog() {
+        return staleness() != Staleness.NONE;
+    }
+
+    private Staleness staleness() {
+        HintFile first = log.first();
+        if (first == null || first.number > backlogEnd) {
+            return Staleness.NONE;
+        }
+        return first.number <= outageEnd ? Staleness.OUTAGE : Staleness.SOME_WRITES;
     }
 }

@@ -13,8 +13,9 @@
 /// | `HostHints`, `HintLog` | the state and the files of one target |
 /// | `HintFiles`, `HintFile` | find the existing files at startup |
 /// | `HintFormat`, `HintCompression`, `HintWriter`, `HintReader` | encode, append and read records |
-/// | `HintReplay`, `HintPage` | replay one target's hints, a page at a time |
+/// | `HintReplay`, `HintPage`, `ReplayRate` | replay one target's hints, a page at a time |
 /// | `HintSender` | sends one replayed hint to the right node |
+/// | `BackloggedHosts` | the targets that reads should avoid |
 /// | `HintProgress` | the replay position in a file |
 /// | `HintCounts`, `HintStatistics`, `HintLoss`, `PendingHints` | metrics |
 ///
@@ -23,8 +24,8 @@
 /// 1. `Hints` starts a replay about a second after gossip reports the target up, or 10 s after storing a hint for a
 ///    target that is already up. At most `max_hints_delivery_threads` targets are served at a time.
 /// 2. `HintReplay` reads the target's files, oldest first, and skips expired hints. It sends a page of up to 1,024
-///    hints or about 1 MiB and waits for all responses. `hinted_handoff_throttle` limits the rate, and a low one also
-///    makes pages smaller.
+///    hints or about 1 MiB and waits for all responses. The rate follows client latency, together with streaming and
+///    repair, and stays below `hinted_handoff_throttle`. A low throttle or a large cluster makes pages smaller.
 /// 3. `HintSender` removes the mutations of tables that were dropped since, and sends the hint as a write
 ///    with its original timestamps. If the target has left the cluster or no longer owns the rows, `ReplayWriter` sends
 ///    it to the current replicas instead. The replica discards the mutations of an ended incarnation
@@ -37,6 +38,11 @@
 ///
 /// A decommissioning node replays all its hints before it leaves. If a target is down or rejects them, another node
 /// stores them, whatever its own settings. That replay stores no new hints on the leaving node.
+///
+/// # Backlogs
+///
+/// A target's *backlog* is the files that existed at startup or while it was down or rejected writes, and any file with 16
+/// hints or more. [io.helenus.engine.cluster.health.HintBacklogs] keeps reads away from the target until these are gone.
 ///
 /// # Guarantees
 ///

@@ -169,15 +169,15 @@ public final class ReadExecutor implements AutoCloseable {
             return false;
         }
         return switch (command.kind()) {
-            case ROW -> replicas.of(RowKeys.token(command.key().array(), 0)).hasSelf();
+            case ROW -> replicas.of(RowKeys.token(command.key().array(), 0)).prefersSelf(level);
             case PARTITIONS -> {
                 boolean isHere = true;
                 for (int i = 0; i < command.partitions() && isHere; i++) {
-                    isHere = replicas.of(RowKeys.token(command.prefix(i).array(), 0)).hasSelf();
+                    isHere = replicas.of(RowKeys.token(command.prefix(i).array(), 0)).prefersSelf(level);
                 }
                 yield isHere;
             }
-            case SCAN -> replicas.areAllHere();
+            case SCAN -> replicas.prefersSelf(level);
         };
     }
 

@@ -309,7 +309,7 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
             ReplicaNode node = replicas.get(i);
             if (node.isUp()
                     && missing.getOrDefault(node.datacenter(), 0) > 0
-                    && (step >= replicas.size() || !slow.isAvoided(node, begunNanos))
+                    && (step >= replicas.size() || slow.suitsReads(node, begunNanos))
                     && claim(i)) {
                 send(i, begunNanos);
                 missing.merge(node.datacenter(), -1, Integer::sum);

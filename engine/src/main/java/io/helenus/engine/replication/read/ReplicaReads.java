@@ -167,7 +167,11 @@ final class ReplicaReads implements ReplicaIndexScan.Rounds {
     }
 
     private ReadRound round(ReplicaSet replicas, ReadRequest request) {
-        return new ReadRound(calls, keyspace, replicas, request, level, retryNanos, waiting)
+        long delay = retryNanos;
+        if (keyspace.required(level) == 1 && replicas.hasOnlyStaleSpares(level)) {
+            delay = Math.max(delay, SpeculativeRetryDelay.stalled(calls.timeoutNanos(request)));
+        }
+        return new ReadRound(calls, keyspace, replicas, request, level, delay, waiting)
                 .preferringEachQuorum(mayMissTransactions())
                 .profiledBy(profile);
     }

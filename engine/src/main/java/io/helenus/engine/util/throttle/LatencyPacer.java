@@ -85,6 +85,11 @@ public final class LatencyPacer {
         }
     }
 
+    /// As [#pace], for work that schedules its own next step.
+    public long delayNanos(long bytes) {
+        return reserve(bytes, null, 0);
+    }
+
     /// Counts bytes of work that cannot wait.
     synchronized void count(long bytes) {
         bytesSinceTick += bytes;

@@ -5,9 +5,11 @@ import static io.helenus.engine.replication.hints.HintWorld.BOB;
 import static io.helenus.engine.replication.hints.HintWorld.EVE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.helenus.engine.cluster.placement.Staleness;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -251,6 +253,35 @@ class HintsTest {
         world.hints.rules().setThrottleBytes(0);
         world.pass(1, TimeUnit.SECONDS);
         assertThat(world.takenBy(ADA)).hasSize(1_000);
+    }
+
+    @Test
+    void replayPausesForThePacer() {
+        world.hints.rules().paceWith(_ -> TimeUnit.SECONDS.toNanos(5));
+        for (int i = 0; i < 2_000; i++) {
+            world.store(ADA, "x");
+        }
+        world.setUp(ADA, true);
+        world.pass(4, TimeUnit.SECONDS);
+        assertThat(world.takenBy(ADA)).hasSize(1_024);
+        world.pass(4, TimeUnit.SECONDS);
+        assertThat(world.takenBy(ADA)).hasSize(2_000);
+    }
+
+    @Test
+    void hintsAreABacklogIfTheyAreManyOrTheirHostGoesDown() {
+        world.setUp(ADA, true);
+        world.setUp(BOB, true);
+        world.pass(2, TimeUnit.SECONDS);
+        world.store(BOB, "x");
+        for (int i = 0; i < 16; i++) {
+            world.store(ADA, "x");
+        }
+        world.pass(1, TimeUnit.SECONDS);
+        assertThat(world.hints.backlogged().snapshot()).isEqualTo(Map.of(ADA, Staleness.SOME_WRITES));
+        world.setUp(BOB, false);
+        world.pass(11, TimeUnit.SECONDS);
+        assertThat(world.hints.backlogged().snapshot()).isEqualTo(Map.of(BOB, Staleness.OUTAGE));
     }
 
     @Test

@@ -114,6 +114,10 @@ public final class SimulatedCluster {
         return add(all.size() + 1, datacenter, "rack" + (1 + all.size() % racks));
     }
 
+    public SimulatedNode add(String datacenter, String rack) {
+        return add(all.size() + 1, datacenter, rack);
+    }
+
     /// A new host in the rack of another.
     public SimulatedNode addBeside(SimulatedNode other) {
         return add(all.size() + 1, other.datacenter, other.rack);

@@ -342,9 +342,17 @@ public final class Script {
                 && get(node, "/v1/hints").items("pending").isEmpty();
     }
 
-    /// Whether a read finds a row of `kv`. At `ONE` a replica reads its own copy.
+    /// Whether a read finds a row of `kv`. At `ONE` a replica reads its own copy, unless it awaits hints.
     public boolean finds(SimulatedNode node, ConsistencyLevel level, int key) {
         return !execute(node, level, SELECT, key).isEmpty();
+    }
+
+    /// Whether a replica's own copy has a row of `kv`, even while it awaits hints.
+    public boolean stores(SimulatedNode replica, int key) {
+        try (var _ =
+                faults.fail(frame -> frame.verb() == Verb.READ && frame.from().equals(replica.host))) {
+            return finds(replica, ConsistencyLevel.ONE, key);
+        }
     }
 
     /// Runs an LWT that its replicas accept, and whose commit no other node receives.

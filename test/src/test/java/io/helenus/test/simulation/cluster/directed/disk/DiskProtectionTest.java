@@ -44,13 +44,14 @@ final class DiskProtectionTest {
         script.execute(full, QUORUM, Script.INSERT + " IF NOT EXISTS", 2, 2);
         script.execute(full, ALL, "DELETE FROM kv WHERE k = 0");
         script.sleep(15 * SECOND);
-        assertThat(script.finds(full, ONE, 0)).isFalse();
-        assertThat(script.finds(full, ONE, 1)).isFalse();
+        assertThat(script.stores(full, 0)).isFalse();
+        assertThat(script.stores(full, 1)).isFalse();
+        assertThat(script.finds(full, ONE, 1)).as("from another replica").isTrue();
         assertThat(script.get(full, "/v1/hints").items("pending")).isEmpty();
 
         setFree(script, NORMAL, List.of(full));
         script.awaitReplay();
-        assertThat(script.finds(full, ONE, 1)).isTrue();
+        assertThat(script.stores(full, 1)).isTrue();
     }
 
     @ParameterizedTest
