@@ -26,7 +26,7 @@ final class ServedEpochsTest {
                     "CREATE KEYSPACE a" + FACTOR + "1}",
                     "CREATE TABLE a.t (k int PRIMARY KEY)",
                     "CREATE KEYSPACE b" + FACTOR + "1}",
-                    "CREATE TABLE b.t (k int PRIMARY KEY)");
+                    "CREATE TABLE b.t (k int PRIMARY KEY) WITH id = " + host(9));
 
     private long advance(ClusterState next) {
         state = next;
