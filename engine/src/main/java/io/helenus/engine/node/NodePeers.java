@@ -158,7 +158,10 @@ final class NodePeers implements NodeService {
     }
 
     private NodeInternode.Identity newIdentity(
-            NodeContext node, LocalNode local, ViewBuildStatus viewBuilds, List<LocalState> states) {
+            NodeContext node,
+            LocalNode local,
+            ViewBuildStatus viewBuilds,
+            List<LocalState> states) {
         return new NodeInternode.Identity(
                 options.settings().clusterName(),
                 LocalNode.PARTITIONER,

@@ -111,7 +111,8 @@ public final class ReplicaSet {
 
     /// Whether this node is the best replica for a read that needs only one.
     public boolean prefersSelf(ConsistencyLevel level) {
-        return hasSelf() && (!natural[0].awaitsHints() || fresherThan(natural[0].staleness(), level) == 0);
+        return hasSelf()
+                && (!natural[0].awaitsHints() || fresherThan(natural[0].staleness(), level) == 0);
     }
 
     /// Whether the speculative retry of a read that needs one replica would go to one that is catching up after an outage,
@@ -123,7 +124,10 @@ public final class ReplicaSet {
     private int fresherThan(Staleness limit, ConsistencyLevel level) {
         int count = 0;
         for (ReplicaNode node : natural) {
-            count += node.isUp() && node.countsFor(level) && limit.isWorseThan(node.staleness()) ? 1 : 0;
+            count +=
+                    node.isUp() && node.countsFor(level) && limit.isWorseThan(node.staleness())
+                            ? 1
+                            : 0;
         }
         return count;
     }

@@ -173,7 +173,9 @@ public final class ReadExecutor implements AutoCloseable {
             case PARTITIONS -> {
                 boolean isHere = true;
                 for (int i = 0; i < command.partitions() && isHere; i++) {
-                    isHere = replicas.of(RowKeys.token(command.prefix(i).array(), 0)).prefersSelf(level);
+                    isHere =
+                            replicas.of(RowKeys.token(command.prefix(i).array(), 0))
+                                    .prefersSelf(level);
                 }
                 yield isHere;
             }

@@ -278,7 +278,8 @@ class HintsTest {
             world.store(ADA, "x");
         }
         world.pass(1, TimeUnit.SECONDS);
-        assertThat(world.hints.backlogged().snapshot()).isEqualTo(Map.of(ADA, Staleness.SOME_WRITES));
+        assertThat(world.hints.backlogged().snapshot())
+                .isEqualTo(Map.of(ADA, Staleness.SOME_WRITES));
         world.setUp(BOB, false);
         world.pass(11, TimeUnit.SECONDS);
         assertThat(world.hints.backlogged().snapshot()).isEqualTo(Map.of(BOB, Staleness.OUTAGE));

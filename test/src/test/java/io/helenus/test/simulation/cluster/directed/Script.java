@@ -350,7 +350,8 @@ public final class Script {
     /// Whether a replica's own copy has a row of `kv`, even while it awaits hints.
     public boolean stores(SimulatedNode replica, int key) {
         try (var _ =
-                faults.fail(frame -> frame.verb() == Verb.READ && frame.from().equals(replica.host))) {
+                faults.fail(
+                        frame -> frame.verb() == Verb.READ && frame.from().equals(replica.host))) {
             return finds(replica, ConsistencyLevel.ONE, key);
         }
     }
