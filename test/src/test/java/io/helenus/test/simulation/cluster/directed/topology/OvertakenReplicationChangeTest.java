@@ -55,6 +55,7 @@ final class OvertakenReplicationChangeTest {
         SimulatedNode single = start(script, otherReplicasBefore);
         try (var _ = script.faults.drop(Verb.WRITE)) {
             script.insert(single, LOCAL_QUORUM, ROWS);
+            script.sleep(3 * SECOND); // the coordinator resends writes whose forwarder is silent
         }
 
         // The change is slower than a decommission.
