@@ -133,6 +133,7 @@ final class ViewConvergenceTest {
                 4,
                 ITEMS + " WITH transactional_mode = 'full'",
                 COMPUTED.formatted("local_index", "k, g"));
+        script.postAll("/v1/autocompaction/disable"); // it would change the counts of partitions
         for (int k = 0; k < KEYS; k++) {
             write(script, PUT.formatted(k), k);
         }
