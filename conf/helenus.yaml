@@ -153,6 +153,14 @@
 # that nodes can start one after another. With false, it waits for all of them.
 # first_seed_starts_alone: true
 
+# With false, a node without data exits instead of creating a cluster. Set it once the cluster exists, so that
+# a seed that has lost its disk never serves an empty database.
+# may_found_cluster: true
+
+# A name that is unique in the cluster and outlasts the node's address and disk, such as that of its pod.
+# auto_replace_wiped finds the node's predecessor by it.
+# node_name: ""
+
 # The failure detector's threshold for marking a node down, from 5 (fast, with more false positives) to
 # 16. Raise it if network or host pauses last for seconds.
 # phi_convict_threshold: 8
@@ -612,7 +620,8 @@
 # How long a node must be down before this spare replaces it.
 # auto_replace_after: 30m
 
-# Whether a node that starts with an empty directory at the address of a member replaces that member.
+# Whether a node that starts with an empty directory replaces the member that has its node_name or, if it has
+# no name, its address.
 # auto_replace_wiped: false
 
 # Shift tokens when a node has more than its share of bytes or requests. Set it on all nodes.

@@ -174,6 +174,10 @@ public final class Setting<T> {
             of("seeds", ValueKind.nodes(), List.of());
     public static final Setting<Boolean> FIRST_SEED_STARTS_ALONE =
             of("first_seed_starts_alone", booleans(), true);
+    public static final Setting<Boolean> MAY_FOUND_CLUSTER =
+            of("may_found_cluster", booleans(), true);
+    public static final Setting<Optional<String>> NODE_NAME =
+            of("node_name", ValueKind.optionalNames(128), Optional.empty());
     public static final Setting<Double> PHI_CONVICT_THRESHOLD =
             of(
                     "phi_convict_threshold",

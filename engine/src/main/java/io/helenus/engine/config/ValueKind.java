@@ -393,6 +393,22 @@ public record ValueKind<T>(
                 false);
     }
 
+    /// A name as [#names] has it; an empty text is none.
+    static ValueKind<Optional<String>> optionalNames(int lengthMax) {
+        return new ValueKind<>(
+                (text, _) -> {
+                    check(
+                            text.isEmpty()
+                                    || (text.length() <= lengthMax && NAME.matcher(text).matches()),
+                            "up to "
+                                    + lengthMax
+                                    + " letters, digits, underscores, dots and dashes");
+                    return text.isEmpty() ? Optional.empty() : Optional.of(text);
+                },
+                name -> name.orElse(""),
+                false);
+    }
+
     /// Names as [#names] has them; none is an empty text.
     static ValueKind<List<String>> nameLists() {
         ValueKind<String> single = names();

@@ -4,8 +4,10 @@ import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterPlans;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.Release;
+import io.helenus.engine.cluster.identity.NodeNames;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.config.Setting;
+import io.helenus.engine.node.automation.AutomationSettings;
 import io.helenus.engine.node.options.NodeOptions;
 import io.helenus.engine.node.upgrade.UpgradeHold;
 import io.helenus.engine.storage.metadatalog.NodeIdentity;
@@ -99,6 +101,31 @@ final class LocalMember {
         return null;
     }
 
+    /// @throws IOException if the node is new, and its settings say that a cluster exists already
+    void requireMayFound() throws IOException {
+        if (!identity.tokens().isEmpty()) {
+            return;
+        }
+        String replaced = options.cluster().membership().replaceAddress();
+        if (replaced != null) {
+            throw new IOException(
+                    "Cannot replace node %s (replace_address): no seed belongs to a cluster. Add a live node of that cluster to the seeds"
+                            .formatted(replaced));
+        }
+        if (options.settings().get(AutomationSettings.SPARE)) {
+            throw new IOException(
+                    "A spare cannot found a cluster (spare): add a live node of its cluster to the seeds");
+        }
+        if (!options.settings().get(Setting.MAY_FOUND_CLUSTER)) {
+            throw new IOException(
+                    ("Refusing to found an empty cluster (may_found_cluster): %s has no data, and no seed"
+                                    + " belongs to a cluster. Attach this node's volume, or add a live node"
+                                    + " to the seeds. If all data is lost, set may_found_cluster to true"
+                                    + " and restore a backup; with Helm, uninstall and install the release")
+                            .formatted(options.dataDirectory()));
+        }
+    }
+
     /// The tokens of the first node of a cluster.
     List<Long> firstTokens() {
         if (!identity.tokens().isEmpty()) {
@@ -132,7 +159,8 @@ final class LocalMember {
                     Endpoint.of(announced.address().getAddress(), known.nativeEndpoint().port());
         }
         Release release = UpgradeHold.release(options.settings(), state);
-        return joining(self(), announced, location(), release.text());
+        String text = NodeNames.append(release.text(), options.settings().get(Setting.NODE_NAME));
+        return joining(self(), announced, location(), text);
     }
 
     /// The node as it is registered.

@@ -22,7 +22,6 @@ import io.helenus.engine.maintenance.topology.OperationResumer;
 import io.helenus.engine.maintenance.topology.Rebuild;
 import io.helenus.engine.maintenance.topology.TopologyChangeDriver;
 import io.helenus.engine.maintenance.topology.TopologyOperator;
-import io.helenus.engine.node.automation.AutomationSettings;
 import io.helenus.engine.node.environment.NodeEnvironment;
 import io.helenus.engine.node.options.ClusterOptions;
 import io.helenus.engine.node.options.NodeOptions;
@@ -299,16 +298,7 @@ final class NodeMetadata implements LocalMetadata, AutoCloseable {
 
     /// Makes a cluster of this node alone.
     void create() throws IOException {
-        String replaced = options.cluster().membership().replaceAddress();
-        if (replaced != null && identity.tokens().isEmpty()) {
-            throw new IOException(
-                    "Cannot replace node %s (replace_address): no seed belongs to a cluster. Add a live node of that cluster to the seeds"
-                            .formatted(replaced));
-        }
-        if (options.settings().get(AutomationSettings.SPARE) && identity.tokens().isEmpty()) {
-            throw new IOException(
-                    "A spare cannot found a cluster (spare): add a live node of its cluster to the seeds");
-        }
+        member.requireMayFound();
         joinMarker.clear();
         ClusterNode first = member.joining().withTokens(member.firstTokens());
         ClusterState state =

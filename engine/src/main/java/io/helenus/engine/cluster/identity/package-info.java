@@ -3,6 +3,7 @@
 ///
 /// | class              | job                                                                      |
 /// |--------------------|--------------------------------------------------------------------------|
+/// | `NodeNames`        | stores `node_name` in the cluster metadata                               |
 /// | `SeedResolver`     | resolves `SeedNames` to addresses                                        |
 /// | `PeerDirectory`    | matches registered addresses with the host ids that gossip finds at them |
 /// | `AddressAnnouncer` | keeps this node's addresses in the metadata log up to date               |

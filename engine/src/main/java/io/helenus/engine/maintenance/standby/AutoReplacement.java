@@ -14,15 +14,20 @@ import io.helenus.engine.cluster.disk.Disks;
 import io.helenus.engine.cluster.health.Capability;
 import io.helenus.engine.cluster.health.Impairment;
 import io.helenus.engine.cluster.health.ReplicaHealth;
+import io.helenus.engine.cluster.identity.NodeNames;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.maintenance.availability.PeerViews;
 import io.helenus.engine.maintenance.availability.QuorumCheck;
 import io.helenus.engine.maintenance.topology.JoinPreparation;
+import io.helenus.engine.schema.KeyspaceSchema;
+import io.helenus.engine.schema.ReplicationParams;
 import io.helenus.engine.util.background.BackgroundTasks;
 import io.helenus.engine.util.background.Backoff;
 import io.helenus.engine.util.background.Next;
 import io.helenus.gossip.ring.Member;
+import io.helenus.gossip.ring.Placement;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,6 +36,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -101,18 +107,33 @@ public final class AutoReplacement {
         return vacancy.isDone() ? null : status;
     }
 
-    /// The member at this node's address, even if an earlier attempt has already given it a placeholder.
+    private static boolean isNamed(Joining self) {
+        return NodeNames.read(self.release()).isPresent();
+    }
+
+    /// The member that this node was before it lost its data. If it has lost that again as a replacement, there are two,
+    /// and the result is the replacement.
     private @Nullable ClusterNode predecessor(ClusterState state, Joining self) {
         return state.nodes().values().stream()
-                .filter(node ->
-                        options.replacesWiped
-                                && (node.endpoint().equals(self.endpoint())
-                                        || node.endpoint()
-                                                .equals(
-                                                        PlaceholderAddress.of(
-                                                                node.hostId(), self.endpoint()))))
-                .findFirst()
+                .filter(node -> options.replacesWiped && isPredecessor(node, self))
+                .max(Comparator.comparing(node -> isUnfinishedJoiner(state, node)))
                 .orElse(null);
+    }
+
+    /// A node with a name ignores addresses, which pass from one pod to another. An address counts even if an earlier
+    /// attempt has already given its member a placeholder.
+    private static boolean isPredecessor(ClusterNode node, Joining self) {
+        return isNamed(self)
+                ? NodeNames.read(node.release()).equals(NodeNames.read(self.release()))
+                        && node.location().equals(self.location())
+                : node.endpoint().equals(self.endpoint())
+                        || node.endpoint()
+                                .equals(PlaceholderAddress.of(node.hostId(), self.endpoint()));
+    }
+
+    private static boolean isUnfinishedJoiner(ClusterState state, ClusterNode node) {
+        return OperationKind.BOOTSTRAP.covers(OperationKind.of(state, node))
+                && state.isStreamingFor(node);
     }
 
     private Next check(Joining self) {
@@ -122,26 +143,63 @@ public final class AutoReplacement {
             boolean _ = vacancy.complete(Optional.empty());
             return Next.IDLE;
         }
+        Duration delay =
+                wiped != null && WIPED_DELAY.compareTo(options.delay) < 0
+                        ? WIPED_DELAY
+                        : options.delay;
+        if (wiped != null && isNamed(self)) {
+            return checkByName(state, self, wiped, delay);
+        }
         List<ClusterNode> down = state.nodes().values().stream().filter(isUp.negate()).toList();
         ClusterNode abandoned = wiped == null ? deadReplacement(state, self, down) : null;
         if (abandoned != null) {
-            return abortAfterDelay(abandoned);
+            return abortAfterDelay(abandoned, OperationKind.REPLACEMENT, delay);
         }
         if (down.size() != 1) {
             return waitBecause(
                     down.isEmpty() ? "all nodes are up" : "several nodes are down, " + down);
         }
-        ClusterNode dead = down.getFirst();
-        String obstacle = obstacle(state, self, dead);
+        return replaceAfterDelay(state, self, down.getFirst(), QuorumCheck.STRICT, delay);
+    }
+
+    /// The name shows that the predecessor will not return, so other nodes may be down too, and one other replica suffices.
+    private Next checkByName(ClusterState state, Joining self, ClusterNode wiped, Duration delay) {
+        if (isUp.test(wiped)) {
+            return waitBecause("%s has the same node_name, and is up".formatted(wiped));
+        }
+        if (isUnfinishedJoiner(state, wiped) && !state.automation().isPaused()) {
+            return abortAfterDelay(wiped, OperationKind.BOOTSTRAP, delay);
+        }
+        for (KeyspaceSchema keyspace : state.placedKeyspaces()) {
+            ReplicationParams replication = state.readBy(keyspace);
+            if (replication.totalFactor() == 1 && isReplica(state, replication, wiped)) {
+                return waitBecause(
+                        "%s had the only replica of a part of keyspace %s. Attach its volume, or give up those rows with replace_address=%s"
+                                .formatted(wiped, keyspace.name(), wiped.hostId()));
+            }
+        }
+        return replaceAfterDelay(state, self, wiped, QuorumCheck.ONE_AT_A_TIME, delay);
+    }
+
+    private static boolean isReplica(
+            ClusterState state, ReplicationParams replication, ClusterNode node) {
+        Placement placement = Placement.of(state.ring(), replication.onRing());
+        return IntStream.range(0, placement.rangeCount())
+                .anyMatch(i -> placement.naturalOfRange(i).members().contains(node.member()));
+    }
+
+    private Next replaceAfterDelay(
+            ClusterState state,
+            Joining self,
+            ClusterNode dead,
+            QuorumCheck quorums,
+            Duration delay) {
+        String obstacle = obstacle(state, self, dead, quorums);
         if (obstacle != null) {
             return waitBecause(obstacle);
         }
         checks = dead.hostId().equals(candidate) ? checks + 1 : 0;
         candidate = dead.hostId();
-        Duration delay =
-                wiped != null && WIPED_DELAY.compareTo(options.delay) < 0
-                        ? WIPED_DELAY
-                        : options.delay;
         report(
                 "This node replaces %s if that stays down for %s s"
                         .formatted(dead, delay.toSeconds()));
@@ -149,7 +207,7 @@ public final class AutoReplacement {
             return Next.after(CHECK_NANOS);
         }
         // No peer can see a node up whose address this one has.
-        return wiped != null
+        return !isNamed(self) && predecessor(state, self) != null
                 ? replace(dead)
                 : Next.when(
                         peers.objection(dead, view -> view.isUp() ? "sees it up" : null)
@@ -181,13 +239,13 @@ public final class AutoReplacement {
         return null;
     }
 
-    private Next abortAfterDelay(ClusterNode joiner) {
+    private Next abortAfterDelay(ClusterNode joiner, OperationKind kind, Duration delay) {
         checks = joiner.hostId().equals(candidate) ? checks + 1 : 0;
         candidate = joiner.hostId();
         report(
-                "This node aborts the replacement by %s if that stays down for %s s"
-                        .formatted(joiner, options.delay.toSeconds()));
-        if (checks * CHECK_NANOS < options.delay.toNanos()) {
+                "This node aborts the %s by %s if that stays down for %s s"
+                        .formatted(kind, joiner, delay.toSeconds()));
+        if (checks * CHECK_NANOS < delay.toNanos()) {
             return Next.after(CHECK_NANOS);
         }
         return Next.when(
@@ -199,15 +257,14 @@ public final class AutoReplacement {
                                                 "%s is down for this node, but %s"
                                                         .formatted(joiner, objection.get())));
                             }
-                            LOG.warn("Aborting the replacement by node {}, which is down", joiner);
-                            return cluster.propose(
-                                            ClusterPlans.abort(
-                                                    joiner.hostId(), OperationKind.REPLACEMENT))
+                            LOG.warn("Aborting the {} by node {}, which is down", kind, joiner);
+                            return cluster.propose(ClusterPlans.abort(joiner.hostId(), kind))
                                     .thenApply(_ -> Next.after(CHECK_NANOS));
                         }));
     }
 
-    private @Nullable String obstacle(ClusterState state, Joining self, ClusterNode dead) {
+    private @Nullable String obstacle(
+            ClusterState state, Joining self, ClusterNode dead, QuorumCheck quorums) {
         if (state.automation().isPaused()) {
             return "automation is paused";
         }
@@ -220,8 +277,10 @@ public final class AutoReplacement {
         } catch (InvalidTransformationException e) {
             return e.getMessage();
         }
+        // A holder that is down counts against the quorums below. It may have lost its data too.
         if (state.automation().stopPermits().stream()
-                .anyMatch(holder -> !holder.equals(dead.hostId()))) {
+                .map(state::node)
+                .anyMatch(holder -> holder != null && isUp.test(holder))) {
             return "another node is restarting";
         }
         ClusterNode other = state.nextToMove();
@@ -243,7 +302,7 @@ public final class AutoReplacement {
         // A full replica is still a source, and needs the replacement most.
         Map<UUID, String> unable = health.lacking(state, Capability.STREAM);
         unable.remove(dead.hostId());
-        return QuorumCheck.STRICT.obstacle(state, dead, unable);
+        return quorums.obstacle(state, dead, unable);
     }
 
     /// Why a waiting node cannot store the data of a dead one, as a sentence without its subject; null if it can.
@@ -265,7 +324,7 @@ public final class AutoReplacement {
 
     private Next replace(ClusterNode dead) {
         LOG.warn(
-                "Replacing node {} automatically: it is the only node that is down, and every range has a live quorum",
+                "Replacing node {} automatically: it has stayed down, and its ranges have enough live replicas",
                 dead);
         boolean _ = vacancy.complete(Optional.of(dead.hostId()));
         return Next.IDLE;

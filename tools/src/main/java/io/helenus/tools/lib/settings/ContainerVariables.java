@@ -5,6 +5,7 @@ import io.helenus.engine.config.Settings;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -40,6 +41,9 @@ public final class ContainerVariables {
                     "rpc_address", RPC_ADDRESS,
                     "broadcast_rpc_address", "broadcast_rpc_address");
 
+    /// Settings that the Helm chart gives as `HELENUS_*` variables, which the images of earlier releases ignore.
+    private static final List<String> OWN_SETTINGS = List.of("node_name", "may_found_cluster");
+
     private ContainerVariables() {}
 
     /// @param file the settings file that the builder has read
@@ -60,6 +64,11 @@ public final class ContainerVariables {
         }
         if (isStock(builder, RPC_ADDRESS)) {
             builder.set(RPC_ADDRESS, "0.0.0.0");
+        }
+        for (String setting : OWN_SETTINGS) {
+            String variable = "HELENUS_" + setting.toUpperCase(Locale.ROOT);
+            Optional.ofNullable(variables.get(variable))
+                    .ifPresent(value -> builder.set(setting, value, "variable " + variable));
         }
         Map<String, String> given = given(variables);
         String snitch =
