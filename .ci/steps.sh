@@ -298,8 +298,8 @@ step_large_requests() { test/cluster/large_requests.py; }
 extended_step stored-shapes 3000 'extreme shapes of stored data through every background job, on a small heap'
 step_stored_shapes() { test/cluster/stored_shapes.py; }
 
-extended_step chart 300 'the Helm chart, and three nodes with its settings'
-step_chart() { test/cluster/chart.py 127.0.74.; }
+extended_step chart 3000 'the Helm chart under the Kubernetes controllers: bad upgrades, lost volumes, resizing'
+step_chart() { test/cluster/chart.py; }
 
 step console 600 'the web console in Chromium'
 step_console() { short_lived test/console/run.sh --first-address 127.0.26.1; }

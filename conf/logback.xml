@@ -1,6 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!-- The log of a node: everything from INFO in logs/helenus.log of its directory, warnings on standard
-     error too. Read once, at the start; "helenus node setlogginglevel" changes levels until the node ends. -->
+     error too, or everything from the level in the variable HELENUS_STDERR_LEVEL.
+     Read once, at the start; "helenus node setlogginglevel" changes levels until the node ends. -->
 <configuration>
   <statusListener class="io.helenus.tools.LogTrouble"/>
 
@@ -22,7 +23,7 @@
   <appender name="STDERR" class="ch.qos.logback.core.ConsoleAppender">
     <target>System.err</target>
     <filter class="ch.qos.logback.classic.filter.ThresholdFilter">
-      <level>WARN</level>
+      <level>${HELENUS_STDERR_LEVEL:-WARN}</level>
     </filter>
     <encoder>
       <pattern>%-5level %message%n%ex{short}</pattern>

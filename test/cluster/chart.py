@@ -1,99 +1,210 @@
 #!/usr/bin/python3
-"""Checks the Helm chart without Kubernetes.
+"""Runs the Helm chart under the real Kubernetes controllers, with a test kubelet and real nodes.
 
-Lints and renders it with the default values and with the manual's example. Then runs the first pod of each
-zone as a local node, with the rendered settings, variables and mounts. Needs Debian's python3-yaml, openssl,
-and helm or micromamba to install it.
-
-    test/cluster/chart.py [ADDRESS_PREFIX]      (default: 127.0.74.)
+Needs openssl, and micromamba to install Kubernetes and Helm. Everything listens on loopback.
 """
 
-import importlib
-import os
+import argparse
 import re
-import shutil
-import sys
+import socket
+from collections.abc import Callable
 from pathlib import Path
-from typing import Any
 
-from harness import HELENUS, ROOT, USER_HOME, Server, run, say, workspace
+from harness import ROOT, run, say, wait_until, workspace
+from kube_control_plane import ControlPlane
+from kube_kubelet import Kubelet
+from kube_release import CHART, SECONDS, WAIT, Release
 
-CHART = ROOT / "conf/deploy/helm"
-PREFIX = sys.argv[1] if len(sys.argv) > 1 else "127.0.74."
-DOMAIN = "db.default.svc.cluster.local"
-PASSWORD = "from the secret"
-yaml = importlib.import_module("yaml")  # mypy would demand its stubs
-
-
-def helm() -> str:
-    home = Path(USER_HOME["HOME"], ".cache/helenus-helm")
-    if not shutil.which("helm") and not (home / "bin/helm").exists():
-        run("env", f"HOME={USER_HOME['HOME']}", "micromamba", "create", "-y", "-q", "-p", home,
-            "-c", "conda-forge", "kubernetes-helm=4.2.0")
-    return shutil.which("helm") or str(home / "bin/helm")
-
-
-def render(*options: str) -> tuple[list[Any], str]:
-    """Returns the StatefulSets and the settings file."""
-    run(helm(), "lint", "--strict", CHART, *options)
-    objects = list(yaml.safe_load_all(run(helm(), "template", "db", CHART, *options)))
-    sets = [each for each in objects if each["kind"] == "StatefulSet"]
-    for each in sets:
-        check_restricted(each["spec"]["template"]["spec"])
-    return sets, next(each["data"]["helenus.yaml"] for each in objects if each["kind"] == "ConfigMap")
+# As in the manual's example.
+IMAGE = "registry.example.com/helenus:1"
+ZONES = ["eu-west-1a", "eu-west-1b", "eu-west-1c"]
+FIRST, SECOND, THIRD = (f"db-{zone}-0" for zone in ZONES)
+OLD_IMAGE = "helenus:1.1"
+MORE_VALUES = """
+dynamodbPort: 8000
+podAnnotations: {team: storage}
+priorityClassName: database
+extraVolumes: [{name: audit, emptyDir: {}}]
+extraVolumeMounts: [{name: audit, mountPath: /mnt/audit}]
+"""
 
 
-def check_restricted(pod: Any) -> None:
-    context = pod["securityContext"]
-    assert context["runAsNonRoot"] and context["seccompProfile"] == {"type": "RuntimeDefault"}, context
-    assert f"\nUSER {context['runAsUser']}\n" in (ROOT / "tools/src/dist/Dockerfile").read_text()
-    assert all(set(volume) <= {"name", "configMap", "secret"} for volume in pod["volumes"]), pod["volumes"]
-    unprivileged = {"allowPrivilegeEscalation": False, "capabilities": {"drop": ["ALL"]}}
-    assert all(container["securityContext"] == unprivileged for container in pod["containers"])
+def install_example(kubelet: Kubelet) -> Release:
+    """The manual's example, with one node in each zone and backups to a directory."""
+    page = (ROOT / "tools/manual/operate/kubernetes.md").read_text()
+    file = kubelet.work / "values.yaml"
+    file.write_text(page.split("```yaml")[1].split("```")[0] + MORE_VALUES)
+    release = Release(kubelet, "example", is_secure=True)
+    release.kubectl("create", "priorityclass", "database", "--value=1000")
+    release.install(f"--values={file}", f"--set=replicas=1,backup.location=file://{kubelet.work}/backups")
+    return release
 
 
-def mount_volumes(work: Path, container: Any, settings: str) -> None:
-    mounts = {mount["name"]: Path(f"{work}{mount['mountPath']}") for mount in container["volumeMounts"]}
-    for directory in mounts.values():
-        directory.mkdir(parents=True)
-    (mounts["settings"] / "helenus.yaml").write_text(settings)
-    tls = mounts["tls"]
-    run("openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-subj", "/CN=db",
-        "-addext", f"subjectAltName=DNS:*.{DOMAIN}", "-keyout", tls / "tls.key", "-out", tls / "tls.crt")
-    os.environ["SSL_CERTFILE"] = str(shutil.copy(tls / "tls.crt", tls / "ca.crt"))
+def values(release: Release) -> None:
+    for options in "replicas=1", "podMonitor.enabled=true,backup.credentialsSecret=s3", "jobs.enabled=false":
+        release.api.command("helm", "lint", "--strict", CHART, f"--set={options}")
+    pod = release.nodes()[FIRST]
+    user = pod.spec["securityContext"]["runAsUser"]
+    assert f"\nUSER {user}\n" in (ROOT / "tools/src/dist/Dockerfile").read_text()
+    assert pod.spec["priority"] == 1000 and pod.metadata["annotations"]["team"] == "storage"
+    assert (pod.root / "mnt/audit").is_dir()
+    assert "8000/TCP" in release.kubectl("get", "service", "db-cql")
+    socket.create_connection((pod.address, 8000)).close()
+    assert re.search("INFO .*Contacting seeds", release.kubectl("logs", FIRST))
+    assert release.cluster_name() == "db.example"
+    assert sorted(re.findall(r"(?m)^UN .* (\S+) *$", release.nodetool(FIRST, "status"))) == ZONES
 
 
-def start_pod(node: Server, work: Path, container: Any) -> Server:
-    references = {"fieldRef": node.address, "secretKeyRef": PASSWORD}
-    variables = {each["name"]: each.get("value") or references[next(iter(each["valueFrom"]))]
-                 for each in container["env"]}
-    return node.spawn("--config", f"{work}{container['args'][-1]}", f"--set=metrics_address={node.address}",
-                      HELENUS_CONTAINER="true", **variables)
+def bad_tag(release: Release) -> None:
+    before = release.nodes()
+    with release.load(ready_min=3):
+        assert "pre-upgrade" in release.upgrade("--set=image=helenus:typo", "--timeout=15s", succeeds=False)
+        release.helm("rollback", *WAIT)
+        assert release.nodes() == before
+    with release.load(ready_min=2):
+        release.upgrade(f"--set=image=helenus:typo,jobs.checkSettings=false,jobs.image={IMAGE}")
+        wait_until("the first pod has the tag", lambda: any(
+            pod.container["image"] == "helenus:typo" for pod in release.nodes().values()), SECONDS)
+        release.await_log("db-rollout", f"Waiting for {FIRST} to become ready; pods left to replace: 2")
+        release.helm("rollback", *WAIT)
+        assert [name for name, pod in release.ready().items() if pod is not before[name]] == [FIRST]
+
+
+def bad_setting(release: Release) -> None:
+    before = release.nodes()
+    with release.load(ready_min=2):
+        refusal = release.upgrade("--set=settings.num_tokenz=4", succeeds=False)
+        assert "did you mean 'num_tokens'" in refusal, refusal
+        assert release.ready() == before
+        release.upgrade("--set=clusterName=other")  # only a node with data can find this mistake
+        release.await_log(FIRST, "belongs to cluster 'db.example'")
+    # A container that crashes meanwhile restarts with its own settings.
+    before[SECOND].kill()
+    wait_until("the container is back", lambda: before[SECOND].restarts and before[SECOND].is_ready, SECONDS)
+    with release.load(ready_min=2):
+        release.upgrade("--set=clusterName=,settings.tombstone_failure_threshold=10000000", *WAIT)
+        assert len(set(release.ready().values()) - set(before.values())) == 3
+
+
+def lost_volume(release: Release, pod: str = FIRST) -> None:
+    with release.load(ready_min=2):
+        release.lose_volume(pod)
+        release.await_log(pod, "Replacing node")
+        wait_until("the pod has replaced itself", lambda: pod in release.ready(), SECONDS)
+
+
+def larger_volumes(release: Release) -> None:
+    before = release.nodes()
+    with release.load(ready_min=3):
+        release.upgrade("--set=storage.size=20Gi", *WAIT)
+        for kind in "pvc", "statefulsets":
+            sizes = release.kubectl("get", kind, "-o=jsonpath={..requests.storage}")
+            assert sizes.split() == ["20Gi"] * 3, sizes
+        release.helm("rollback", *WAIT)
+        assert release.ready() == before
+
+
+def resize(release: Release) -> None:
+    """At six nodes, a zone also loses both its volumes."""
+    before = release.nodes().keys()
+    with release.load(ready_min=3):
+        release.upgrade("--set=replicas=2", *WAIT)
+        for ordinal in 0, 1:
+            release.lose_volume(f"db-{ZONES[1]}-{ordinal}")
+        wait_until("both pods have replaced themselves", lambda: len(release.ready()) == 6, SECONDS)
+        added = {name: pod for name, pod in release.ready().items() if name not in before}
+        refusal = release.upgrade("--set=replicas=1", succeeds=False)
+        assert "still own data" in refusal, refusal
+        release.nodetool(FIRST, "decommission", *(pod.address for pod in added.values()))
+        wait_until("the decommissioned pods are not ready", lambda: release.ready().keys() == before, SECONDS)
+        release.upgrade("--set=replicas=1", *WAIT)
+        release.kubectl("delete", "pvc", *(f"data-{name}" for name in added))
+        wait_until("the pods are gone", lambda: release.nodes().keys() == before, SECONDS)
+
+
+def single_seed(release: Release) -> None:
+    release.install(f"--set=image={IMAGE},replicas=1")
+    release.upgrade("--set=podAnnotations.restarted=1", *WAIT)
+    release.lose_volume("db-0")
+    release.await_log("db-0", "Refusing to found an empty cluster")
+    assert not release.ready()
+    release.uninstall()
+    release.install(f"--set=image={IMAGE},replicas=1")
+
+
+def one_zone(release: Release) -> None:
+    """Also fixes an installation whose pods have never started."""
+    release.helm("install", CHART, f"--set=image=helenus:typo,zones={{{ZONES[0]}}}")
+    wait_until("the pods are scheduled", lambda: len(release.nodes()) == 3, SECONDS)
+    release.upgrade(f"--set=image={IMAGE}", *WAIT)
+    lost_volume(release)
+
+
+def upgrade(release: Release) -> None:
+    release.install(f"--set=image={OLD_IMAGE},replicas=1,zones={{{','.join(ZONES)}}}",
+                    chart=release.kubelet.images[OLD_IMAGE] / "conf/deploy/helm")
+    claims = release.kubectl("get", "pvc", "-o=jsonpath={..uid}")
+    with release.load(ready_min=2):
+        release.helm("upgrade", CHART, "--reset-then-reuse-values", f"--set=image={IMAGE}", *WAIT)
+    assert [pod.container["image"] for pod in release.ready().values()] == [IMAGE] * 3
+    assert release.kubectl("get", "pvc", "-o=jsonpath={..uid}") == claims
+    assert release.cluster_name() == "Helenus"
+    lost_volume(release, THIRD)
+
+
+def old_image(release: Release) -> None:
+    """Holds an upgrade and returns to the old image, without the defaults of the chart's new values."""
+    release.install(f"--set=image={OLD_IMAGE},replicas=1",
+                    chart=release.kubelet.images[OLD_IMAGE] / "conf/deploy/helm")
+    release.upgrade(f"--set=image={IMAGE},settings.hold_feature_level=7", *WAIT)
+    assert "hold_feature_level" not in release.kubectl("get", "configmap", "db", "-o=yaml")
+    assert release.ready()["db-0"].container["image"] == IMAGE
+    release.upgrade(f"--set=image={OLD_IMAGE},jobs.image={IMAGE},settings.hold_feature_level=null", *WAIT)
+    assert release.ready()["db-0"].container["image"] == OLD_IMAGE
+
+
+Scenario = Callable[[Release], None]
+ON_EXAMPLE: list[Scenario] = [values, bad_tag, bad_setting, lost_volume, larger_volumes, resize]
+ON_THEIR_OWN: list[Scenario] = [single_seed, one_zone, upgrade, old_image]
+
+
+def name_of(scenario: Scenario) -> str:
+    return scenario.__name__.replace("_", "-")
+
+
+def check(release: Release, scenarios: list[Scenario]) -> None:
+    try:
+        for scenario in scenarios:
+            scenario(release)
+            say(f"{name_of(scenario)} passed")
+    except Exception:
+        print(release.kubectl("get", "statefulsets,jobs,pods,pvc"))
+        for name, pod in release.kubelet.pods_in(release.namespace).items():
+            print(f"==> {name}", *pod.output.read_text().splitlines()[-10:], sep="\n")
+        raise
+    release.uninstall()
 
 
 def main() -> None:
-    with workspace() as (work, cleanup):
-        sets, settings = render()
-        assert len(sets) == 1 and yaml.safe_load(settings)["seeds"] == ["db-0.db", "db-1.db", "db-2.db"]
-        page = (ROOT / "tools/manual/operate/kubernetes.md").read_text()
-        example = page.split("```yaml")[1].split("```")[0]
-        (work / "values.yaml").write_text(example + "settings: {tombstone_failure_threshold: 10000000}")
-        sets, settings = render(f"--values={work}/values.yaml", "--set=podMonitor.enabled=true",
-                                f"--set=backup.location=file://{work}/backups,backup.credentialsSecret=s3")
-        say("helm lints and renders the chart")
-
-        pods = {f"{PREFIX}{number}": each["metadata"]["name"] + "-0" for number, each in enumerate(sets, 1)}
-        (work / "hosts").write_text("".join(f"{ip} {pod}.{DOMAIN} {pod}.db\n" for ip, pod in pods.items()))
-        options = f"{os.environ.get('HELENUS_JVM_OPTS', '')} -Djdk.net.hosts.file={work}/hosts"
-        os.environ.update(HELENUS_JVM_OPTS=options, HELENUS_USERNAME="cassandra", HELENUS_PASSWORD=PASSWORD)
-        containers = [each["spec"]["template"]["spec"]["containers"][0] for each in sets]
-        mount_volumes(work, containers[0], settings)
-        for node in [start_pod(Server(cleanup, work, ip), work, each) for ip, each in zip(pods, containers)]:
-            node.ready()
-        status = run(HELENUS, "node", "--ssl", "-h", f"{pods[PREFIX + '1']}.{DOMAIN}", "status")
-        racks = re.findall(rf"(?m)^\w\w +{PREFIX}.* (\S+) *$", status)
-        assert sorted(racks) == yaml.safe_load(example)["zones"], status
-        say("three nodes with TLS and a password form one cluster, with zones as racks")
+    names = list(map(name_of, ON_EXAMPLE + ON_THEIR_OWN))
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("scenarios", nargs="*", default=names, help=f"default: {' '.join(names)}")
+    parser.add_argument("--control-plane", default="127.0.104.1", metavar="ADDRESS")
+    parser.add_argument("--pod-network", default="127.0.114", metavar="PREFIX")
+    options = parser.parse_args()
+    if unknown := set(options.scenarios) - set(names):
+        parser.error(f"unknown scenarios: {' '.join(unknown)}")
+    images = {IMAGE: ROOT}
+    if {"upgrade", "old-image"} & set(options.scenarios):
+        images[OLD_IMAGE] = Path(run(ROOT / "test/cluster/release.sh", "1.1").strip())
+    with workspace(keep_on_failure=True) as (work, cleanup):
+        api = ControlPlane(cleanup, work, options.control_plane)
+        kubelet = Kubelet(cleanup, api, options.pod_network, ZONES, images)
+        if shared := [each for each in ON_EXAMPLE if name_of(each) in options.scenarios]:
+            check(install_example(kubelet), shared)
+        for each in ON_THEIR_OWN:
+            if name_of(each) in options.scenarios:
+                check(Release(kubelet, name_of(each)), [each])
 
 
 main()

@@ -2,23 +2,32 @@
 
 # An image that you have built and pushed.
 image: helenus
+imagePullPolicy: IfNotPresent
 imagePullSecrets: []
 
 # The number of nodes; with zones, in each zone.
 replicas: 3
 # Values of the label topology.kubernetes.io/zone. Each becomes a rack with its own StatefulSet.
 zones: []
-clusterName: Helenus
+# Default: RELEASE.NAMESPACE, or Helenus in a release that chart 1.1 installed.
+clusterName: ""
 datacenter: dc1
+# The port of the DynamoDB API, such as 8000; 0 leaves it off.
+dynamodbPort: 0
 
 resources:
   requests: {cpu: "1", memory: 2Gi}
   limits: {memory: 2Gi} # the heap is half of this
 storage:
-  size: 10Gi
+  size: 10Gi # raising it expands the volumes
   className: "" # the default class
 nodeSelector: {}
 tolerations: []
+# Without a podAntiAffinity here, the pods prefer separate hosts.
+affinity: {}
+topologySpreadConstraints: []
+priorityClassName: ""
+terminationGracePeriodSeconds: 300
 
 # A secret with tls.key, tls.crt and ca.crt. Requires TLS of clients, and mutual TLS between nodes.
 tlsSecret: ""
@@ -42,3 +51,30 @@ podMonitor:
 settings: {}
 # More variables of the container, such as HELENUS_JVM_OPTS, as a list of name and value.
 env: []
+envFrom: []
+# The lowest level that "kubectl logs" shows. The log file in the volume has everything from INFO.
+logLevel: INFO
+
+podAnnotations: {}
+podLabels: {}
+# Of the service for clients.
+serviceAnnotations: {}
+extraVolumes: []
+extraVolumeMounts: []
+initContainers: []
+extraContainers: []
+# Merged into the chart's, which meet the Pod Security level "restricted".
+podSecurityContext: {}
+securityContext: {}
+
+# The jobs that check an upgrade, expand volumes and replace the pods one at a time.
+jobs:
+  # Without them the chart needs no roles, but Kubernetes updates all zones at once.
+  enabled: true
+  # Default: image. It must be later than release 1.1.
+  image: ""
+  # Turn this off if the settings need a file or secret that does not exist before the upgrade.
+  checkSettings: true
+  # For example, to keep a service mesh from adding a sidecar that never exits.
+  podAnnotations: {}
+  podLabels: {}

@@ -3,22 +3,48 @@ app.kubernetes.io/name: helenus
 app.kubernetes.io/instance: {{ .Release.Name | quote }}
 {{- end }}
 
-{{- /* The settings that follow from the values. The seeds are the first pod of each zone, or the first three pods. */}}
+{{- /* "helm upgrade --reuse-values" omits the defaults of new values, so every template must work without them. */}}
+{{- define "helenus.hasJobs" -}}
+{{ if dig "enabled" true (.Values.jobs | default dict) }}true{{ end }}
+{{- end }}
+
+{{- /* The names of all pods, separated by spaces: the first of each zone, then the second, and so on. */}}
+{{- define "helenus.pods" -}}
+{{- $pods := list }}
+{{- range $ordinal := until (int .Values.replicas) }}
+{{- range $.Values.zones | default (list "") }}
+{{- $pods = list $.Release.Name . (toString $ordinal) | compact | join "-" | append $pods }}
+{{- end }}
+{{- end }}
+{{- join " " $pods }}
+{{- end }}
+
+{{- /* Nodes store the name, so the default is fixed at installation. Chart 1.1 recorded none, and used "Helenus". */}}
+{{- define "helenus.defaultClusterName" -}}
+{{- with lookup "v1" "ConfigMap" .Release.Namespace .Release.Name }}
+{{- .data.defaultClusterName | default "Helenus" }}
+{{- else }}
+{{- .Release.Name }}.{{ .Release.Namespace }}
+{{- end }}
+{{- end }}
+
+{{- /* The settings that follow from the values. The seeds are the first three pods. */}}
 {{- define "helenus.derivedSettings" -}}
-cluster_name: {{ .Values.clusterName | quote }}
+{{- $pods := include "helenus.pods" . | splitList " " -}}
+cluster_name: {{ .Values.clusterName | default (include "helenus.defaultClusterName" .) | quote }}
 data_center: {{ .Values.datacenter | quote }}
 data_file_directories: [/var/lib/helenus]
 seeds:
-  {{- range .Values.zones }}
-  - {{ $.Release.Name }}-{{ . }}-0.{{ $.Release.Name }}
-  {{- else }}
-  {{- range until (min 3 .Values.replicas | int) }}
-  - {{ $.Release.Name }}-{{ . }}.{{ $.Release.Name }}
-  {{- end }}
+  {{- range slice $pods 0 (min 3 (len $pods)) }}
+  - {{ . }}.{{ $.Release.Name }}
   {{- end }}
 # The pods start together, and one that has lost its volume must not found a second cluster.
 first_seed_starts_alone: false
+auto_replace_wiped: true
 metrics_address: 0.0.0.0
+{{- with .Values.dynamodbPort }}
+dynamodb_port: {{ . }}
+{{- end }}
 # On SIGTERM a node waits for its stop permit, and lets the drivers move to other nodes.
 stop_permit_timeout: 2m
 {{- if .Values.passwordSecret }}
@@ -46,5 +72,11 @@ backup_retention: {{ .Values.backup.retention }}
 {{- end }}
 
 {{- define "helenus.settings" -}}
-{{ mergeOverwrite (include "helenus.derivedSettings" . | fromYaml) .Values.settings | toYaml }}
+{{- $settings := mergeOverwrite (include "helenus.derivedSettings" . | fromYaml) .Values.settings }}
+{{- range $name, $value := .Values.settings }}{{ if kindIs "invalid" $value }}{{ $_ := unset $settings $name }}{{ end }}{{ end }}
+{{- toYaml $settings }}
+{{- end }}
+
+{{- define "helenus.dynamodbPort" -}}
+{{ (include "helenus.settings" . | fromYaml).dynamodb_port | default "" }}
 {{- end }}

@@ -18,7 +18,13 @@ kind: Service
 metadata:
   name: {{ .Release.Name }}-cql
   labels: {{- include "helenus.labels" . | nindent 4 }}
+  {{- with .Values.serviceAnnotations }}
+  annotations: {{ toJson . }}
+  {{- end }}
 spec:
   selector: {{- include "helenus.labels" . | nindent 4 }}
   ports:
     - {name: cql, port: 9042}
+    {{- with include "helenus.dynamodbPort" . }}
+    - {name: dynamodb, port: {{ . }}, targetPort: dynamodb}
+    {{- end }}

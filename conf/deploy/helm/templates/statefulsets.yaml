@@ -14,9 +14,12 @@ metadata:
 spec:
   serviceName: {{ .Release.Name }}
   replicas: {{ .Values.replicas }}
-  # A node needs the other seeds to found the cluster, and a majority to register a new pod address. Rolling updates
-  # still restart one pod at a time.
+  # A node needs the other seeds to found the cluster, and a majority to register a new pod address.
   podManagementPolicy: Parallel
+  {{- if include "helenus.hasJobs" . }}
+  # The rollout job replaces the pods. Kubernetes would update all zones at once.
+  updateStrategy: {type: OnDelete}
+  {{- end }}
   minReadySeconds: 10
   selector:
     matchLabels: {{- include "helenus.labels" . | nindent 6 }}
@@ -25,28 +28,25 @@ spec:
     metadata:
       labels: {{- include "helenus.labels" . | nindent 8 }}
         helenus/rack: {{ $rack | quote }}
-      annotations:
-        checksum/settings: {{ include "helenus.settings" . | sha256sum | quote }}
-        {{- if not .Values.podMonitor.enabled }}
-        prometheus.io/scrape: "true"
-        prometheus.io/port: "9180"
-        {{- end }}
+        {{- with .Values.podLabels }}{{ toYaml . | nindent 8 }}{{ end }}
+      {{- $annotations := dict "helenus/settings" (include "helenus.settings" .) }}
+      {{- if not .Values.podMonitor.enabled }}
+      {{- $_ := merge $annotations (dict "prometheus.io/scrape" "true" "prometheus.io/port" "9180") }}
+      {{- end }}
+      {{- range $key, $value := .Values.podAnnotations }}{{ $_ := set $annotations $key (toString $value) }}{{ end }}
+      annotations: {{- toYaml $annotations | nindent 8 }}
     spec:
+      {{- include "helenus.podSpec" . | nindent 6 }}
       serviceAccountName: {{ .Release.Name }}
-      imagePullSecrets: {{ toJson .Values.imagePullSecrets }}
-      enableServiceLinks: false
-      terminationGracePeriodSeconds: 300
-      securityContext:
-        runAsNonRoot: true
-        runAsUser: 999
-        fsGroup: 999
-        fsGroupChangePolicy: OnRootMismatch
-        seccompProfile: {type: RuntimeDefault}
-      tolerations: {{ toJson .Values.tolerations }}
+      terminationGracePeriodSeconds: {{ .Values.terminationGracePeriodSeconds | default 300 }}
       {{- if $zone }}
       nodeSelector: {{ merge (dict "topology.kubernetes.io/zone" $zone) .Values.nodeSelector | toJson }}
       {{- else }}
       nodeSelector: {{ toJson .Values.nodeSelector }}
+      {{- end }}
+      {{- if .Values.topologySpreadConstraints }}
+      topologySpreadConstraints: {{ toJson .Values.topologySpreadConstraints }}
+      {{- else if not $zone }}
       topologySpreadConstraints:
         - topologyKey: topology.kubernetes.io/zone
           maxSkew: 1
@@ -55,6 +55,8 @@ spec:
             matchLabels: {{- include "helenus.labels" . | nindent 14 }}
       {{- end }}
       affinity:
+        {{- with .Values.affinity }}{{ toYaml . | nindent 8 }}{{ end }}
+        {{- if not (hasKey (.Values.affinity | default dict) "podAntiAffinity") }}
         podAntiAffinity:
           preferredDuringSchedulingIgnoredDuringExecution:
             - weight: 100
@@ -62,31 +64,21 @@ spec:
                 topologyKey: kubernetes.io/hostname
                 labelSelector:
                   matchLabels: {{- include "helenus.labels" . | nindent 20 }}
+        {{- end }}
+      {{- with .Values.initContainers }}
+      initContainers: {{ toJson . }}
+      {{- end }}
       containers:
         - name: helenus
-          image: {{ .Values.image | quote }}
-          imagePullPolicy: IfNotPresent
+          {{- include "helenus.nodeContainer" (dict "Values" .Values "Release" .Release "rack" $rack) | nindent 10 }}
           args: [helenus, server, --config, /etc/helenus/chart/helenus.yaml]
-          env:
-            - name: CASSANDRA_LISTEN_ADDRESS
-              valueFrom:
-                fieldRef: {fieldPath: status.podIP}
-            - name: CASSANDRA_RACK
-              value: {{ $rack | quote }}
-            {{- with .Values.passwordSecret }}
-            - name: HELENUS_SUPERUSER_PASSWORD
-              valueFrom:
-                secretKeyRef: {name: {{ quote . }}, key: password}
-            {{- end }}
-            {{- with .Values.env }}{{ toYaml . | nindent 12 }}{{ end }}
-          {{- with .Values.backup.credentialsSecret }}
-          envFrom:
-            - secretRef: {name: {{ quote . }}}
-          {{- end }}
           ports:
             - {name: cql, containerPort: 9042}
             - {name: internode, containerPort: 7000}
             - {name: metrics, containerPort: 9180}
+            {{- with include "helenus.dynamodbPort" . }}
+            - {name: dynamodb, containerPort: {{ . }}}
+            {{- end }}
           # The node is live during commit log replay and bootstrap, so this covers only the JVM's start.
           startupProbe:
             httpGet: {path: /health/live, port: metrics}
@@ -103,23 +95,8 @@ spec:
             timeoutSeconds: 3
             failureThreshold: 2
           resources: {{ toJson .Values.resources }}
-          securityContext:
-            allowPrivilegeEscalation: false
-            capabilities:
-              drop: [ALL]
-          volumeMounts:
-            - {name: data, mountPath: /var/lib/helenus}
-            - {name: settings, mountPath: /etc/helenus/chart}
-            {{- if .Values.tlsSecret }}
-            - {name: tls, mountPath: /etc/helenus/tls}
-            {{- end }}
-      volumes:
-        - name: settings
-          configMap: {name: {{ .Release.Name }}}
-        {{- with .Values.tlsSecret }}
-        - name: tls
-          secret: {secretName: {{ quote . }}, defaultMode: 0440}
-        {{- end }}
+        {{- with .Values.extraContainers }}{{ toYaml . | nindent 8 }}{{ end }}
+      volumes: {{- include "helenus.nodeVolumes" . | nindent 8 }}
   volumeClaimTemplates:
     - metadata:
         name: data

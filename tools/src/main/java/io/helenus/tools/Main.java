@@ -9,6 +9,7 @@ import io.helenus.tools.command.changes.LineOutput;
 import io.helenus.tools.command.cluster.ClusterCommand;
 import io.helenus.tools.command.demo.DemoCommand;
 import io.helenus.tools.command.diagnostics.DiagnosticsCommand;
+import io.helenus.tools.command.kubernetes.KubernetesCommand;
 import io.helenus.tools.command.migrate.MigrateCommand;
 import io.helenus.tools.command.nodetool.NodeTool;
 import io.helenus.tools.command.rolling.RollingCommand;
@@ -44,6 +45,7 @@ public final class Main {
         NODE("Administer a running node, as nodetool does."),
         ROLLING("Restart or upgrade all nodes of a cluster without downtime."),
         DIAGNOSTICS("Write an archive of all nodes' state for a bug report."),
+        KUBERNETES("Run a step of the Helm chart's upgrade; for the chart's jobs."),
         BULK("Load and unload data in bulk."),
         BACKUP("Back up a cluster to an object store, and restore it."),
         MIGRATE("Copy a running cluster to another, or compare the two."),
@@ -94,6 +96,7 @@ public final class Main {
                                 LineOutput.standard(),
                                 context.outWriter(),
                                 context.errWriter());
+                case KUBERNETES -> new KubernetesCommand().run(arguments, context);
                 case CLUSTER -> new ClusterCommand().run(arguments, context);
                 case CONFIG -> new ConfigCommand().run(arguments, context);
                 case SECURITY -> new SecurityCommand().run(arguments, context);

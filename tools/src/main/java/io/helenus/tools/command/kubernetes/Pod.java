@@ -1,0 +1,48 @@
+package io.helenus.tools.command.kubernetes;
+
+import io.helenus.engine.util.json.Json;
+import java.time.Instant;
+import java.util.Optional;
+
+/// A pod as the API server reports it.
+record Pod(Json.Members json) {
+    String name() {
+        return HelmRelease.nameOf(json);
+    }
+
+    String revision() {
+        return json.object("metadata").object("labels").text("controller-revision-hash");
+    }
+
+    boolean isTerminating() {
+        return !json.object("metadata").text("deletionTimestamp").isEmpty();
+    }
+
+    boolean isReady() {
+        return !isTerminating()
+                && readiness().filter(each -> each.text("status").equals("True")).isPresent();
+    }
+
+    /// When the pod last became ready or unready.
+    Instant lastTransition() {
+        return Instant.parse(
+                readiness()
+                        .map(each -> each.text("lastTransitionTime"))
+                        .filter(time -> !time.isEmpty())
+                        .orElse(json.object("metadata").text("creationTimestamp")));
+    }
+
+    /// The options that delete this pod, but no successor of the same name.
+    Json.Members deleteOptions() {
+        return Json.object()
+                .put(
+                        "preconditions",
+                        Json.object().put("uid", json.object("metadata").text("uid")));
+    }
+
+    private Optional<Json.Members> readiness() {
+        return json.object("status").objects("conditions").stream()
+                .filter(each -> each.text("type").equals("Ready"))
+                .findFirst();
+    }
+}
