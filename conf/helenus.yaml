@@ -58,7 +58,7 @@
 # commitlog_segment_size: 32MiB
 
 # When the commit log exceeds this size, the tables with the oldest unflushed writes are flushed to free
-# their segments.
+# their segments. Default: an eighth of its volume, from two segments to 8GiB.
 # commitlog_total_space: 8GiB
 
 # How segments are written. mapped: Chronicle Bytes. memory_segment: java.lang.foreign, which needs no
@@ -279,6 +279,10 @@
 # The size of one hint file, and of all hints for one node (0 is unlimited).
 # max_hints_file_size: 128MiB
 # max_hints_size_per_host: 0
+
+# When all hints together reach this size, the nodes with the most get no more, and automatic repair catches them up.
+# Default: an eighth of their volume, at most 1TiB.
+# hints_total_space: 1TiB
 
 # Delete a hint file within an hour after all its hints have expired. Otherwise it is deleted when the
 # node is back or has left the cluster.
@@ -553,7 +557,7 @@
 #   block: true
 #   # Memory for records that are not written yet.
 #   max_queue_weight: 16MiB
-#   # The oldest files are deleted above this size.
+#   # The oldest files are deleted above this size. Default: an eighth of their volume, at most 16GiB.
 #   max_log_size: 16GiB
 
 ## Encryption at rest
@@ -581,6 +585,7 @@
 # backup_throughput: 64MiB/s
 
 # The disk cache for the blocks of SSTables in cold storage (manual/operate/cold-storage.md), in the data directory.
+# Default: a sixteenth of its volume, at most 1GiB.
 # cold_storage_cache_size: 1GiB
 
 # How far back RESTORE TABLE can go, at least (manual/operate/restore.md). With a backup_location, each node archives its
@@ -594,7 +599,7 @@
 # archive_upload_interval: 15s
 
 # Disk space for commit log segments and SSTables that wait for their upload. Beyond it, or beyond half of the
-# free space, the node releases them and records a gap in the archive.
+# free space, the node releases them and records a gap in the archive. Default: a quarter of the data volume, at most 8GiB.
 # archive_max_backlog: 8GiB
 
 ## Unattended operations

@@ -11,7 +11,7 @@
       <pattern>%d{"yyyy-MM-dd'T'HH:mm:ss.SSS'Z'", UTC} %-5level [%thread] %logger{24}: %message%n</pattern>
     </encoder>
     <triggeringPolicy class="ch.qos.logback.core.rolling.SizeBasedTriggeringPolicy">
-      <maxFileSize>20MB</maxFileSize>
+      <maxFileSize>${helenus.logs.file-size:-20MB}</maxFileSize>
     </triggeringPolicy>
     <rollingPolicy class="ch.qos.logback.core.rolling.FixedWindowRollingPolicy">
       <fileNamePattern>${helenus.logs}/helenus.%i.log.gz</fileNamePattern>

@@ -1,5 +1,6 @@
 package io.helenus.commitlog;
 
+import io.helenus.commitlog.files.LogSpace;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
@@ -103,6 +104,10 @@ public final class CommitLog implements AutoCloseable {
     /// Prepares segments ahead of the appends and retires those that are no longer needed.
     public LogAgent prepareAgent() {
         return preparer;
+    }
+
+    public LogSpace space() {
+        return preparer.space;
     }
 
     public CommitLogOptions options() {

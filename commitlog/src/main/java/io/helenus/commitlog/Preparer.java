@@ -2,6 +2,7 @@ package io.helenus.commitlog;
 
 import io.helenus.commitlog.files.LogFile;
 import io.helenus.commitlog.files.LogFiles;
+import io.helenus.commitlog.files.LogSpace;
 import io.helenus.commitlog.files.SegmentFormat;
 import io.helenus.commitlog.files.SegmentKeys;
 import io.helenus.commitlog.files.SegmentList;
@@ -53,6 +54,7 @@ final class Preparer implements LogAgent {
     private final CommitLogEnvironment environment;
     private final LogFiles files;
     final SegmentList listed;
+    final LogSpace space;
     private final ByteBuffer zeros = ByteBuffer.allocateDirect(ZEROS_BYTES);
     private @Nullable CommitLog attached;
 
@@ -73,6 +75,7 @@ final class Preparer implements LogAgent {
     private long lastId;
     private long retryAtNanos;
     private long capacityToldForId = -1;
+    private long capacityTold;
     private boolean archiveFailed;
 
     /// The first segment of another kind loads classes for some tenths of a second. It is created early, and after all of the
@@ -87,6 +90,7 @@ final class Preparer implements LogAgent {
         files = environment.files();
         listed = new SegmentList(files, options.directory());
         pool = new SegmentPool(files, options.segmentBytes(), options.pooledSegmentsMax());
+        space = new LogSpace(options.segmentBytes(), options.totalBytesMax(), this::wake);
         isKindNew = options.segmentKind() != options.firstSegmentKind();
     }
 
@@ -210,14 +214,17 @@ final class Preparer implements LogAgent {
             active.startWriteback();
         }
         more |= retire(null, RELEASED_BYTES_PER_STEP);
-        long shrinkNanos = pool.shrink(nowNanos);
-        tellOverCapacity();
+        long live = log().liveBytes();
+        // In the middle of a release, the live bytes include segments that are about to go.
+        long shrinkNanos = pool.shrink(nowNanos, more ? Long.MAX_VALUE : space.pooledSegmentsMax(live));
+        space.publish(live, pool.size());
+        tellOverCapacity(live);
         tellWaiters();
         if (log().failure() != null) {
             return UNTIL_WOKEN;
         }
         if (failure != null) {
-            return Math.max(1, retryAtNanos - nowNanos);
+            return more ? 0 : Math.min(shrinkNanos, Math.max(1, retryAtNanos - nowNanos));
         }
         if (more || active != null && !log().setPrepareAt(active, nextCallAt(active))) {
             return 0;
@@ -498,14 +505,15 @@ final class Preparer implements LogAgent {
         files.delete(file);
     }
 
-    private void tellOverCapacity() {
+    private void tellOverCapacity(long total) {
         Segment active = log().active();
-        long total = log().liveBytes();
-        if (active == null || total <= options.totalBytesMax() || active.id == capacityToldForId) {
+        long max = space.liveBytesMax();
+        if (active == null || total <= max || (active.id == capacityToldForId && max >= capacityTold)) {
             return;
         }
         capacityToldForId = active.id; // again when the next segment begins
-        List<TableId> tables = log().oldestDirtyTables(options.totalBytesMax());
+        capacityTold = max;
+        List<TableId> tables = log().oldestDirtyTables(max);
         if (!tables.isEmpty()) {
             environment.listener().onOverCapacity(total, tables);
         }

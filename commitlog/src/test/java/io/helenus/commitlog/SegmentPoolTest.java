@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,14 +27,25 @@ final class SegmentPoolTest {
         for (int i = 0; i < 10 && pool.wantsMore(); i++) {
             pool.add(Files.createFile(directory.resolve(i + ".recycle")));
         }
-        long wait = pool.shrink(now);
+        long wait = pool.shrink(now, 10);
         assertThat(directory.toFile().list()).hasSize(kept);
 
         while (wait != Long.MAX_VALUE) {
             now += wait;
-            wait = pool.shrink(now);
+            wait = pool.shrink(now, 10);
         }
         assertThat(directory.toFile().list()).hasSize(2);
         assertThat(pool.take(now)).exists();
+    }
+
+    @Test
+    void releasesItsFilesWhenSpaceIsShortAlthoughTheLogGrowsFast(@TempDir Path directory) throws IOException {
+        SegmentPool pool = new SegmentPool(new NioLogFiles(), 256 << 20, 2);
+        assertThat(pool.take(0)).isNull();
+        assertThat(pool.take(0)).isNull();
+        pool.add(Files.createFile(directory.resolve("1.recycle")));
+
+        assertThat(pool.shrink(0, 0)).isZero();
+        assertThat(directory).isEmptyDirectory();
     }
 }

@@ -47,19 +47,24 @@ public final class SegmentPool {
         return pool.size() < usualMax || (isFast && usualMax > 0);
     }
 
+    public int size() {
+        return pool.size();
+    }
+
     public void add(Path file) {
         pool.add(file);
     }
 
-    /// Deletes one surplus file, if the log has slowed down.
+    /// Deletes one surplus file, if the log has slowed down or needs the space.
     ///
+    /// @param filesMax the most that the disk space allows
     /// @return nanoseconds until it may delete another; [Long#MAX_VALUE] if there is no surplus
-    public long shrink(long nowNanos) {
+    public long shrink(long nowNanos, long filesMax) {
         endPeriodIfDue(nowNanos);
-        if (pool.size() <= usualMax) {
+        if (pool.size() <= Math.min(usualMax, filesMax)) {
             return Long.MAX_VALUE;
         }
-        if (isFast) {
+        if (isFast && pool.size() <= filesMax) {
             return periodStartNanos + PERIOD_NANOS - nowNanos;
         }
         try {

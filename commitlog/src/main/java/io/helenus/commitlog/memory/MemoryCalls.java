@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class MemoryCalls {
     private static final int MADV_WILLNEED = 3;
     private static final int MADV_DONTNEED = 4;
+    private static final int MADV_POPULATE_WRITE = 23;
 
     private static final @Nullable MethodHandle MADVISE =
             link(
@@ -67,20 +68,27 @@ final class MemoryCalls {
 
     /// Unloads pages of a shared file mapping. If the call fails, they stay resident.
     static void dontNeed(long address, long bytes) {
-        advise(address, bytes, MADV_DONTNEED);
+        boolean _ = advise(address, bytes, MADV_DONTNEED);
     }
 
     /// Starts reading pages of a file mapping into the page cache.
     static void willNeed(long address, long bytes) {
-        advise(address, bytes, MADV_WILLNEED);
+        boolean _ = advise(address, bytes, MADV_WILLNEED);
     }
 
-    private static void advise(long address, long bytes, int advice) {
+    /// Takes the page faults of a store, without storing.
+    ///
+    /// @return false if a store would raise `SIGBUS`, and before Linux 5.14
+    static boolean makeWritable(long address, long bytes) {
+        return advise(address, bytes, MADV_POPULATE_WRITE);
+    }
+
+    private static boolean advise(long address, long bytes, int advice) {
         if (MADVISE == null) {
-            return;
+            return false;
         }
         try {
-            int _ = (int) MADVISE.invokeExact(address, bytes, advice);
+            return (int) MADVISE.invokeExact(address, bytes, advice) == 0;
         } catch (Error e) {
             throw e;
         } catch (Throwable e) {

@@ -1,5 +1,6 @@
 package io.helenus.commitlog.memory;
 
+import io.helenus.commitlog.files.SegmentFormat;
 import java.io.EOFException;
 import java.io.FileDescriptor;
 import java.io.IOException;
@@ -34,13 +35,19 @@ final class NativeStores {
     /// On these a store needs free space even in a preallocated file, and no read shows that there is none.
     private static final Set<String> COPY_ON_WRITE = Set.of("btrfs", "zfs", "bcachefs", "f2fs");
 
+    /// On these the same holds once the file shares its blocks with a copy, which a plain `cp` can make at any time.
+    private static final Set<String> REFLINKING = Set.of("xfs", "ocfs2");
+
     private final long address;
+    private final boolean mayShareBlocks;
     private final RandomAccessFile file; // unlike a channel, it survives an interrupt
     private final int descriptor;
     private final MemorySegment staging = Arena.ofAuto().allocate(STAGING_BYTES, Long.BYTES);
     private int unprobedEnd; // of the current record, or 0
+    private int writablePage; // the last that the current record has made writable, or -1
 
-    private NativeStores(Path path, long address) throws IOException {
+    private NativeStores(Path path, long address, boolean mayShareBlocks) throws IOException {
+        this.mayShareBlocks = mayShareBlocks;
         this.address = address;
         file = new RandomAccessFile(path.toFile(), "rw");
         descriptor = numberOf(file.getFD());
@@ -59,31 +66,29 @@ final class NativeStores {
     /// @param address of the file's mapping
     /// @return null except on Linux with `--enable-native-access`, and on a copy-on-write file system
     static @Nullable NativeStores open(Path path, long address) throws IOException {
-        return SegmentMemory.FORCE_COVERS_MAPPINGS
-                        && NativeStores.class.getModule().isNativeAccessEnabled()
-                        && !isCopyOnWrite(path)
-                ? new NativeStores(path, address)
-                : null;
-    }
-
-    private static boolean isCopyOnWrite(Path path) {
-        try {
-            return COPY_ON_WRITE.contains(Files.getFileStore(path).type());
-        } catch (IOException _) {
-            return true; // its mount is not listed, as in a chroot
+        if (!SegmentMemory.FORCE_COVERS_MAPPINGS || !NativeStores.class.getModule().isNativeAccessEnabled()) {
+            return null;
         }
+        String type;
+        try {
+            type = Files.getFileStore(path).type();
+        } catch (IOException _) {
+            return null; // its mount is not listed, as in a chroot
+        }
+        return COPY_ON_WRITE.contains(type) ? null : new NativeStores(path, address, REFLINKING.contains(type));
     }
 
     /// The record's first store to the mapping reads the byte before `end` through the file. That turns a
     /// truncated file, an unreadable page and a file system that has shut down into an exception.
     void beginRecord(int end) {
         unprobedEnd = end;
+        writablePage = -1;
     }
 
     /// One thread at a time.
     void put(int at, byte[] source, int offset, int length) {
         try {
-            if (length > STAGING_BYTES) {
+            if (length > STAGING_BYTES || (mayShareBlocks && !makeWritable(at, length))) {
                 write(at, source, offset, length);
             } else {
                 store(at, source, offset, length);
@@ -91,6 +96,16 @@ final class NativeStores {
         } catch (IOException e) {
             throw new UncheckedIOException(e.getMessage(), e);
         }
+    }
+
+    /// If this fails, a write through the file succeeds or reports the cause.
+    private boolean makeWritable(int at, int length) {
+        int first = at & -SegmentFormat.PAGE_BYTES;
+        int last = (at + length - 1) & -SegmentFormat.PAGE_BYTES;
+        if (first != writablePage || last != writablePage) {
+            writablePage = MemoryCalls.makeWritable(address + first, at + length - first) ? last : -1;
+        }
+        return writablePage >= 0;
     }
 
     private void store(int at, byte[] source, int offset, int length) throws IOException {

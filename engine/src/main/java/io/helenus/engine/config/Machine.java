@@ -1,13 +1,24 @@
 package io.helenus.engine.config;
 
+import java.io.File;
 import java.nio.file.Path;
+import java.util.function.ToLongFunction;
 
 /// What defaults depend on.
 ///
 /// @param heapBytesMax what the JVM may use (`-Xmx`)
 /// @param processors that this process may use
 /// @param home the user's directory
-public record Machine(long heapBytesMax, int processors, Path home) {
+/// @param volumeBytes the size of the file system that has a directory, or will have it
+public record Machine(long heapBytesMax, int processors, Path home, ToLongFunction<Path> volumeBytes) {
+    private static final ToLongFunction<Path> UNLIMITED = _ -> Long.MAX_VALUE;
+    private static final ToLongFunction<Path> MEASURED = Machine::measureVolume;
+
+    /// A machine whose disks limit no default.
+    public Machine(long heapBytesMax, int processors, Path home) {
+        this(heapBytesMax, processors, home, UNLIMITED);
+    }
+
     public Machine {
         if (heapBytesMax < 1 || processors < 1) {
             throw new IllegalArgumentException(
@@ -22,7 +33,16 @@ public record Machine(long heapBytesMax, int processors, Path home) {
         return new Machine(
                 runtime.maxMemory(),
                 runtime.availableProcessors(),
-                Path.of(System.getProperty("user.home")));
+                Path.of(System.getProperty("user.home")), MEASURED);
+    }
+
+    private static long measureVolume(Path directory) {
+        File existing = new File(directory.toAbsolutePath().toString());
+        while (existing != null && !existing.exists()) {
+            existing = existing.getParentFile();
+        }
+        long bytes = existing == null ? 0 : existing.getTotalSpace();
+        return bytes > 0 ? bytes : Long.MAX_VALUE; // some network file systems report no size
     }
 
     /// The default of `concurrent_reads`. Reader threads both compute and wait for the disk, and each needs buffers.

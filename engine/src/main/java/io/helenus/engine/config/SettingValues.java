@@ -1,14 +1,17 @@
 package io.helenus.engine.config;
 
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /// The values of all settings: those that were given, and the defaults of the others. It is filled by one
 /// thread, and immutable afterwards.
 final class SettingValues {
     private final Machine machine;
     private final Map<Setting<?>, Object> given = new HashMap<>();
+    private final Map<Path, Long> volumeBytes = new ConcurrentHashMap<>();
 
     SettingValues(Machine machine) {
         this.machine = machine;
@@ -16,6 +19,21 @@ final class SettingValues {
 
     Machine machine() {
         return machine;
+    }
+
+    /// A default size in whole MiB: a fraction of the volume of a directory, within bounds. A volume is measured once.
+    long shareOfVolume(Setting<Path> directory, int divisor, long bytesMin, long bytesMax) {
+        long volume = volumeBytes.computeIfAbsent(get(directory), machine.volumeBytes()::applyAsLong);
+        return Math.clamp((volume / divisor) >> 20 << 20, bytesMin, bytesMax);
+    }
+
+    /// Keeps later calls, which may come from an event loop, away from the disk.
+    void measureVolumes() {
+        var _ = get(Setting.COMMITLOG_TOTAL_SPACE);
+        var _ = get(Setting.HINTS_TOTAL_SPACE);
+        var _ = get(Setting.BACKUP.coldCacheSize);
+        var _ = Setting.BACKUP.archive(this);
+        var _ = Setting.AUDIT.options(this);
     }
 
     /// Reads a value and keeps it, in place of an earlier one.

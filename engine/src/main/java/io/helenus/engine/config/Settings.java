@@ -200,6 +200,7 @@ public final class Settings extends SettingAccessors {
             if (!problems.isEmpty()) {
                 throw new SettingsException(problems);
             }
+            values.measureVolumes();
             return new Settings(values, notes);
         }
     }

@@ -7,11 +7,13 @@ import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.gossip.GossipListener;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
+import io.helenus.engine.config.Setting;
 import io.helenus.engine.node.environment.NodeEnvironment;
 import io.helenus.engine.node.options.NodeOptions;
 import io.helenus.engine.node.service.NodeParts;
 import io.helenus.engine.node.service.NodeService;
 import io.helenus.engine.node.threads.NodeThreads;
+import io.helenus.engine.replication.hints.HintSpace;
 import io.helenus.engine.replication.hints.Hints;
 import io.helenus.engine.replication.hints.HintsEnvironment;
 import io.helenus.engine.replication.hints.HintsOptions;
@@ -100,6 +102,8 @@ final class NodeHints implements GossipListener, HintSink, NodeService {
                                 opened.timing(),
                                 opened.stored().engine().blockMemory()::tryReserveHint),
                         new Members(cluster));
+        HintSpace space = new HintSpace(hints, new Members(cluster), options.settings().get(Setting.HINTS_TOTAL_SPACE));
+        opened.stored().budget().add(directory, space::bytes, space::limit);
         NodeHints made =
                 new NodeHints(owner, hints, cluster, wallMicros, options.commitLog().syncMode());
         cluster.follow(made::changed);

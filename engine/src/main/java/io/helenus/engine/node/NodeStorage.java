@@ -12,10 +12,12 @@ import io.helenus.commitlog.LogAgentRunner;
 import io.helenus.commitlog.ReplayOptions;
 import io.helenus.commitlog.ReplayReport;
 import io.helenus.engine.backup.archive.ArchiveDirectory;
+import io.helenus.engine.cluster.disk.DiskBudget;
 import io.helenus.engine.cluster.messaging.Timing;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.config.Setting;
 import io.helenus.engine.node.backup.NodeArchive;
+import io.helenus.engine.node.environment.ColdLayer;
 import io.helenus.engine.node.environment.NodeEnvironment;
 import io.helenus.engine.node.environment.NodeFiles;
 import io.helenus.engine.node.environment.NodeLocation;
@@ -66,6 +68,7 @@ final class NodeStorage {
     private final NodeThreads threads;
     private final NodeParts parts;
     private final Timing timing;
+    private final DiskBudget budget;
     private final FailureGuard guard;
     private final StorageLog events;
     private final StorageEngine engine;
@@ -83,12 +86,13 @@ final class NodeStorage {
         this.timing = timing;
         this.threads = threads;
         this.parts = parts;
+        budget = new DiskBudget(environment.files().storage(), options.dataDirectory(), options.settings().freeSpaceMin());
         guard =
                 new FailureGuard(
                         options.settings(),
                         options.death(),
                         List.of(options.dataDirectory(), options.commitLog().directory()),
-                        NioStorageFiles::usable,
+                        NioStorageFiles::usable, budget,
                         threads.storage());
         events = new StorageLog(guard, timing.nanoTime());
         NodeFiles files = environment.files();
@@ -121,6 +125,10 @@ final class NodeStorage {
 
     StorageEngine engine() {
         return engine;
+    }
+
+    DiskBudget budget() {
+        return budget;
     }
 
     FailureGuard guard() {
@@ -217,7 +225,20 @@ final class NodeStorage {
         if (archive != null) {
             parts.add(ARCHIVE, "archive", archive).start();
         }
+        shareDisk(log);
         guard.requireSound();
+    }
+
+    private void shareDisk(CommitLog log) {
+        Path data = options.dataDirectory();
+        ColdLayer cold = environment.files().cold();
+        if (cold != null) {
+            budget.addReleasable(data, cold.cache()::bytes, cold.cache()::limit);
+        }
+        budget.addReleasable(log.options().directory(), log.space()::releasableBytes, log.space()::limit);
+        if (archive != null) {
+            budget.add(data, archive.archiver()::backlogBytes, archive.archiver()::limitBacklog);
+        }
     }
 
     private void run(String part, LogAgent agent, String thread) {

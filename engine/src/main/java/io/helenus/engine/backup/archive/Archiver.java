@@ -176,6 +176,16 @@ public final class Archiver {
                         .count();
     }
 
+    public long backlogBytes() {
+        Timeline timeline = recorder.timeline();
+        return timeline == null ? 0 : backlog.bytes(timeline);
+    }
+
+    /// Keeps the backlog below its configured size while disk space is short.
+    public void limitBacklog(long diskBytes) {
+        backlog.limit(diskBytes);
+    }
+
     public void collect(MetricSnapshot out) {
         Timeline timeline = recorder.timeline();
         List<FileSet> pending = timeline == null ? List.of() : timeline.pending();
@@ -191,7 +201,7 @@ public final class Archiver {
         out.gauge(
                         "helenus_archive_backlog_bytes",
                         "Disk space of the files that wait for their upload to the archive.")
-                .add(timeline == null ? 0 : backlog.bytes(timeline));
+                .add(backlogBytes());
         out.gauge(
                         "helenus_archive_tables_without_base",
                         "Tables that cannot be restored from this node's archive until their base is uploaded.")

@@ -27,6 +27,7 @@ final class Backlog {
     private final Recorder recorder;
     private final CommitLog log;
     private final LongAdder abandonedBases = new LongAdder();
+    private volatile long diskBytesMax = Long.MAX_VALUE;
 
     Backlog(
             ArchiveOptions options,
@@ -37,6 +38,10 @@ final class Backlog {
         bytesMax = options.backlogBytesMax();
         this.recorder = recorder;
         this.log = log;
+    }
+
+    void limit(long diskBytes) {
+        diskBytesMax = diskBytes;
     }
 
     long bytes(Timeline timeline) {
@@ -77,7 +82,7 @@ final class Backlog {
                 Math.min(
                         files.usableBytes(environment.directory()),
                         files.usableBytes(log.options().directory()));
-        long limit = Math.min(bytesMax, Math.max(free, LIMIT_BYTES_MIN));
+        long limit = Math.min(bytesMax, Math.max(Math.min(free, diskBytesMax), LIMIT_BYTES_MIN));
         String cause =
                 "the backlog exceeded %s (%s bytes) while the store was slow or unreachable"
                         .formatted(

@@ -51,9 +51,10 @@ final class PartReader implements AutoCloseable {
 
     /// After a failure, the next call reads the following part.
     void readNext(ArchivePart.Sink sink) throws IOException {
-        boolean hasStarted = startNext();
+        long aheadMax = isParallel ? Math.min(AHEAD_BYTES_MAX, files.usableBytes(scratch) / 8) : 0;
+        boolean hasStarted = startNext(aheadMax);
         while (isParallel && hasStarted) {
-            hasStarted = startNext();
+            hasStarted = startNext(aheadMax);
         }
         unfinished = next;
         queuedBytes -= aheadBytes(parts.get(next++));
@@ -61,7 +62,7 @@ final class PartReader implements AutoCloseable {
         unfinished = next;
     }
 
-    private boolean startNext() {
+    private boolean startNext(long aheadBytesMax) {
         if (started == parts.size()) {
             return false;
         }
@@ -70,7 +71,7 @@ final class PartReader implements AutoCloseable {
                 started > next
                         && (started - next > AHEAD_PARTS_MAX
                                 || queuedBytes - aheadBytes(parts.get(next)) + aheadBytes(part)
-                                        > AHEAD_BYTES_MAX);
+                                        > aheadBytesMax);
         if (isTooFar || !queue.tryReserve(part.bufferBytes())) {
             return false;
         }

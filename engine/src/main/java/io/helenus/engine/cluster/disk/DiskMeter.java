@@ -17,6 +17,7 @@ public final class DiskMeter {
     private final StorageEngine storage;
     private final Compactions compactions;
     private final Path directory;
+    private final DiskBudget budget;
 
     private volatile long maxBytes;
     private DiskLevel level;
@@ -28,12 +29,12 @@ public final class DiskMeter {
     public DiskMeter(
             StorageEngine storage,
             Compactions compactions,
-            Path directory,
-            long maxBytes,
+            Path directory, DiskBudget budget, long maxBytes,
             boolean isProtected) {
         this.storage = storage;
         this.compactions = compactions;
         this.directory = directory;
+        this.budget = budget;
         this.maxBytes = maxBytes;
         level = isProtected ? DiskLevel.NORMAL : DiskLevel.UNPROTECTED;
     }
@@ -49,6 +50,7 @@ public final class DiskMeter {
         }
         long free = NioStorageFiles.usable(directory);
         long capacity = Math.max(Math.max(1, free), directory.toFile().getTotalSpace());
+        free = Math.min(capacity, budget.withReleasable(directory, free));
         // Otherwise each large compaction would make the node reject writes until it ends.
         for (Compactions.Task running : compactions.running()) {
             free = Math.min(capacity, free + running.bytesDone());
@@ -59,6 +61,9 @@ public final class DiskMeter {
             free = Math.clamp(max - dataBytes, 0, free);
         }
         level = level.next(capacity, free, dataBytes);
+        if (level != DiskLevel.UNPROTECTED) {
+            budget.setDataReserve(DiskLevel.FULL.reserveBytes(capacity, dataBytes));
+        }
         return new DiskUsage(capacity, free, dataBytes, level);
     }
 

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 /// One measurement of a node's data disk. Immutable.
 ///
 /// @param capacityBytes the size of the file system, at most `data_disk_usage_max_disk_size`; positive
-/// @param freeBytes the free space once running compactions have ended, at most that setting minus `dataBytes`
+/// @param freeBytes the free space once running compactions have ended and the [DiskBudget] is released, at most that setting minus `dataBytes`
 /// @param dataBytes the node's live SSTables on this disk
 /// @param level as the node itself has classified it
 public record DiskUsage(long capacityBytes, long freeBytes, long dataBytes, DiskLevel level) {

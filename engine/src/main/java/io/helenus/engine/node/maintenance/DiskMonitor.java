@@ -2,6 +2,7 @@ package io.helenus.engine.node.maintenance;
 
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.disk.DiskBudget;
 import io.helenus.engine.cluster.disk.DiskLevel;
 import io.helenus.engine.cluster.disk.DiskMeter;
 import io.helenus.engine.cluster.disk.DiskUsage;
@@ -40,12 +41,12 @@ public final class DiskMonitor implements NodeService {
     }
 
     public static DiskMeter newMeter(
-            NodeOptions options, StorageEngine storage, Compactions compactions) {
+            NodeOptions options, StorageEngine storage, Compactions compactions, DiskBudget budget) {
         Settings settings = options.settings();
         return new DiskMeter(
                 storage,
                 compactions,
-                options.dataDirectory(),
+                options.dataDirectory(), budget,
                 GuardrailSettings.parse(settings.texts()).maxDiskBytes(),
                 settings.get(Setting.DISK_PROTECTION_ENABLED));
     }
@@ -90,7 +91,7 @@ public final class DiskMonitor implements NodeService {
         }
         if (usage.level().isAtLeast(logged)) {
             LOG.warn(
-                    "Low disk space: {}. Clear snapshots, delete data, or add disk space or nodes",
+                    "Low disk space: {}. Add disk space or nodes, or keep a copy of old snapshots elsewhere and clear them",
                     usage.describe());
         } else {
             LOG.info("Disk space was freed: {}", usage.describe());

@@ -1,5 +1,6 @@
 package io.helenus.engine.node.service;
 
+import io.helenus.engine.cluster.disk.DiskBudget;
 import io.helenus.engine.config.CommitFailurePolicy;
 import io.helenus.engine.config.DiskFailurePolicy;
 import io.helenus.engine.config.Setting;
@@ -39,6 +40,7 @@ public final class FailureGuard {
     private final long freeBytesMin;
     private final List<Path> directories;
     private final FreeSpace room;
+    private final DiskBudget budget;
     private final Executor executor;
     private final Runnable death;
 
@@ -58,13 +60,13 @@ public final class FailureGuard {
             Settings settings,
             Runnable death,
             List<Path> directories,
-            FreeSpace room,
-            Executor executor) {
+            FreeSpace room, DiskBudget budget, Executor executor) {
         diskPolicy = settings.get(Setting.DISK_FAILURE_POLICY);
         commitPolicy = settings.get(Setting.COMMIT_FAILURE_POLICY);
         freeBytesMin = settings.freeSpaceMin();
         this.directories = List.copyOf(directories);
         this.room = room;
+        this.budget = budget;
         this.executor = executor;
         this.death = death;
     }
@@ -116,8 +118,8 @@ public final class FailureGuard {
         if (!started) {
             startFailure =
                     text
-                            + ". With --set disk_failure_policy=best_effort the node starts, reads that"
-                            + " need the file fail, and 'helenus node discard' removes it from the table";
+                            + ". With --set disk_failure_policy=best_effort the node starts, and reads that"
+                            + " need the file fail. Keep a copy of it before 'helenus node discard' removes it from the table";
             return;
         }
         if (diskPolicy == DiskFailurePolicy.DIE) {
@@ -185,6 +187,7 @@ public final class FailureGuard {
     /// could not be, and what the commit log has of them would fill the disk for good. One thread.
     public void look() {
         try {
+            budget.enforce();
             lookAtRoom();
         } catch (RuntimeException e) {
             // It must not end the looks to come.
@@ -199,9 +202,12 @@ public final class FailureGuard {
         }
         Path fullest = null;
         long least = Long.MAX_VALUE;
+        long leastUsable = Long.MAX_VALUE;
         for (Path directory : directories) {
             try {
-                long bytes = room.usableBytes(directory);
+                long usable = room.usableBytes(directory);
+                leastUsable = Math.min(leastUsable, usable);
+                long bytes = budget.withReleasable(directory, usable);
                 if (bytes < least) {
                     least = bytes;
                     fullest = directory;
@@ -220,7 +226,7 @@ public final class FailureGuard {
                             Locale.ROOT,
                             "%s has %.1f MiB of free space left, min_free_space_per_drive is %.1f MiB",
                             fullest,
-                            least / MIB,
+                            leastUsable / MIB,
                             freeBytesMin / MIB);
             LOG.error("Rejecting writes until disk space is freed: {}", reason);
             engine.refuseWrites(NO_ROOM, reason);
@@ -230,7 +236,7 @@ public final class FailureGuard {
             engine.allowWrites(NO_ROOM);
         }
         if (!tooFull) {
-            flushEarly(engine, fullest, least);
+            flushEarly(engine, fullest, leastUsable);
         }
     }
 

@@ -10,7 +10,7 @@ public enum HintLoss {
     UNKNOWN_HOST,
     /// The host has been down, or has rejected writes, for longer than `max_hint_window`.
     WINDOW,
-    /// The host's files are as large as `max_hints_size_per_host` allows.
+    /// The host's files are as large as `max_hints_size_per_host`, `hints_total_space` or the free disk space allows.
     HOST_SIZE,
     /// It would be too old before it could be delivered.
     EXPIRED,

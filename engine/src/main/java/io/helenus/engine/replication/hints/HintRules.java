@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 /// change them while the node runs; a restart restores the configured values. Any thread.
 public final class HintRules {
     private final long hostBytesMax;
+    private volatile long diskShareBytes = Long.MAX_VALUE;
     private volatile boolean enabled;
     private volatile boolean paused;
     private volatile boolean isDiskFull;
@@ -48,7 +49,12 @@ public final class HintRules {
         if (nowMillis - known.awaySinceMillis() > windowMillis) {
             return HintLoss.WINDOW;
         }
-        return hostBytesMax > 0 && known.bytes() >= hostBytesMax ? HintLoss.HOST_SIZE : null;
+        long bytesMax = hostBytesMax > 0 ? Math.min(hostBytesMax, diskShareBytes) : diskShareBytes;
+        return known.bytes() >= bytesMax ? HintLoss.HOST_SIZE : null;
+    }
+
+    void setDiskShare(long hostBytes) {
+        diskShareBytes = hostBytes;
     }
 
     public boolean enabled() {

@@ -136,6 +136,11 @@ public final class Hints {
                     files.forEach(log::add);
                     hosts.put(host, new HostHints(host, log, backlogged, now));
                 });
+        reportExceededLimits();
+    }
+
+    void reportExceededLimits() {
+        long now = environment.wallMillis();
         for (HostHints host : hosts.values()) {
             if (rules.exceededLimit(host, now) != null) {
                 counts.reportLoss(host.host); // the last process may have refused hints

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.helenus.engine.Helenus;
+import io.helenus.engine.cluster.disk.DiskBudget;
 import io.helenus.engine.config.CommitFailurePolicy;
 import io.helenus.engine.config.DiskFailurePolicy;
 import io.helenus.engine.config.Machine;
@@ -11,6 +12,7 @@ import io.helenus.engine.config.Settings;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.error.ErrorCode;
 import io.helenus.engine.storage.StorageEngine;
+import io.helenus.engine.storage.files.NioStorageFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -39,7 +41,7 @@ class FailureGuardTest {
                         .build(),
                 () -> deaths++,
                 List.of(directory),
-                _ -> free.get(),
+                _ -> free.get(), new DiskBudget(new NioStorageFiles(), directory, 100 * MIB),
                 Runnable::run);
     }
 

@@ -2,6 +2,7 @@ package io.helenus.tools.command.server;
 
 import ch.qos.logback.classic.LoggerContext;
 import io.helenus.engine.Helenus;
+import io.helenus.engine.config.Machine;
 import io.helenus.engine.config.SettingNote;
 import io.helenus.engine.config.Settings;
 import io.helenus.sstable.codec.ZstdLibrary;
@@ -30,6 +31,7 @@ import org.slf4j.LoggerFactory;
 final class NodeProcess implements AutoCloseable {
     private static final String LOG_DIRECTORY_VARIABLE = "HELENUS_LOGS";
     private static final String LOG_DIRECTORY_PROPERTY = "helenus.logs";
+    private static final String LOG_SIZE_PROPERTY = "helenus.logs.file-size";
     private static final String LOG_CONFIGURATION_PROPERTY = "logback.configurationFile";
     private static final String STARTED_PROPERTY = "helenus.started";
     private static final String ADDRESS_FILE = "address";
@@ -98,6 +100,9 @@ final class NodeProcess implements AutoCloseable {
     private static void configureLog(Settings settings, Context context) {
         Path logs = logDirectory(settings.dataDirectory(), context.variables());
         System.setProperty(LOG_DIRECTORY_PROPERTY, logs.toString());
+        // With the ten compressed files, the log takes about a hundredth of a small volume.
+        long fileBytes = Machine.ofProcess().volumeBytes().applyAsLong(logs) / 256;
+        System.setProperty(LOG_SIZE_PROPERTY, Long.toString(Math.clamp(fileBytes, 1 << 20, 20 << 20)));
         Optional<Path> configuration = context.configuration("logback.xml");
         if (System.getProperty(LOG_CONFIGURATION_PROPERTY) == null && configuration.isPresent()) {
             System.setProperty(LOG_CONFIGURATION_PROPERTY, configuration.get().toString());

@@ -21,7 +21,8 @@ public final class ChunkCache {
 
     private final StorageFiles files;
     private final Path directory;
-    private final long bytesMax;
+    private final long configuredBytes;
+    private volatile long bytesMax;
 
     /// Sizes by file name, the least recently used first. Guarded by this, as is `bytes`.
     private final Map<String, Integer> sizes = new LinkedHashMap<>(16, 0.75f, true);
@@ -33,6 +34,7 @@ public final class ChunkCache {
         this.files = files;
         this.directory = directory;
         this.bytesMax = bytesMax;
+        configuredBytes = bytesMax;
     }
 
     /// Takes over the chunks of the previous process. Reads may run meanwhile.
@@ -104,10 +106,22 @@ public final class ChunkCache {
     }
 
     private void add(String name, int size) {
-        List<String> evicted = new ArrayList<>();
         synchronized (this) {
             Integer replaced = sizes.put(name, size);
             bytes += size - (replaced == null ? 0 : replaced);
+        }
+        evict();
+    }
+
+    /// Keeps the cache below its configured size while disk space is short.
+    public void limit(long diskBytes) {
+        bytesMax = Math.min(configuredBytes, diskBytes);
+        evict();
+    }
+
+    private void evict() {
+        List<String> evicted = new ArrayList<>();
+        synchronized (this) {
             Iterator<Map.Entry<String, Integer>> oldest = sizes.entrySet().iterator();
             while (bytes > bytesMax) {
                 Map.Entry<String, Integer> entry = oldest.next();
