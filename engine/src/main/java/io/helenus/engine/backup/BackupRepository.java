@@ -135,7 +135,7 @@ public final class BackupRepository {
                 || found.damage() != null
                 || !header.clusterId().equals(wanted.clusterId())) {
             throw new BackupException(
-                    "Backup '%s' already exists in %s; delete it, or choose another name"
+                    "Backup '%s' already exists in %s; choose another name"
                             .formatted(name, location()));
         }
         return header;

@@ -276,7 +276,7 @@ final class ClusterEdit {
         }
         if (operations().isAbortedSince(node.hostId(), 0)) {
             throw new InvalidTransformationException(
-                    "The bootstrap of node %s was aborted; start it with an empty directory"
+                    "The bootstrap of node %s was aborted; keep a copy of its data and start it with an empty directory"
                             .formatted(node));
         }
         if (nodes.size() == ClusterCodec.NODES_MAX) {

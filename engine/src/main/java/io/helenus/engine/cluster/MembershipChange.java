@@ -136,7 +136,7 @@ public final class MembershipChange implements StagedChange {
             }
             if (registeredEpoch > 0 || state.operations().isAbortedSince(hostId, 0)) {
                 throw new InvalidTransformationException(
-                        "The bootstrap was aborted; to begin again, start the node with an empty directory");
+                        "The bootstrap was aborted; to begin again, keep a copy of its data and start the node with an empty directory");
             }
             requirePlaced(state, hasTables);
             Step first = beforeRegistering(state, hasTables);

@@ -4,12 +4,15 @@ import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterPlans;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.Release;
+import io.helenus.engine.cluster.identity.FirstStart;
 import io.helenus.engine.cluster.identity.NodeNames;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.config.Setting;
 import io.helenus.engine.node.automation.AutomationSettings;
 import io.helenus.engine.node.options.NodeOptions;
 import io.helenus.engine.node.upgrade.UpgradeHold;
+import io.helenus.engine.storage.metadatalog.MetadataFiles;
+import io.helenus.engine.storage.metadatalog.MetadataHistory;
 import io.helenus.engine.storage.metadatalog.NodeIdentity;
 import io.helenus.gossip.Endpoint;
 import io.helenus.gossip.Location;
@@ -65,6 +68,13 @@ final class LocalMember {
         return known;
     }
 
+    /// Records each start until the node has founded or found its cluster.
+    void recordFirstStart(MetadataFiles files, MetadataHistory history, long nowMicros) throws IOException {
+        if (history.agreed().isEmpty() && identity.tokens().isEmpty() && options.settings().storagePort() != 0) {
+            FirstStart.record(files, self(), nowMicros);
+        }
+    }
+
     /// Sets the address at which the native protocol server listens.
     void serving(@Nullable InetSocketAddress address) {
         serving = address;
@@ -76,7 +86,7 @@ final class LocalMember {
             throw new IOException(
                     ("This node is in data centre %s, rack %s, and cannot move to data centre %s, rack %s"
                                     + " (data_center, rack, --dc, --rack): its replicas would not be where"
-                                    + " they belong. Start it with its registered values, or remove"
+                                    + " they belong. Start it with its registered values, or keep a copy of its data, remove"
                                     + " it from the cluster and add it again with an empty directory")
                             .formatted(
                                     known.location().dataCenter(),

@@ -10,6 +10,7 @@ import io.helenus.engine.cluster.gossip.GossipNode;
 import io.helenus.engine.cluster.gossip.GossipService;
 import io.helenus.engine.cluster.gossip.LocalState;
 import io.helenus.engine.cluster.identity.AddressClaims;
+import io.helenus.engine.cluster.identity.FirstStart;
 import io.helenus.engine.cluster.identity.PeerDirectory;
 import io.helenus.engine.cluster.identity.SeedResolver;
 import io.helenus.engine.cluster.messaging.Messenger;
@@ -241,7 +242,7 @@ final class NodeInternode implements Internode, AutoCloseable {
         made.addListener(peers);
         claims =
                 new AddressClaims(
-                        messenger,
+                        messenger, FirstStart.read(metadata.in(directory)), timing.wallMicros(),
                         agreed.service()::current,
                         address -> seeds.latest().addresses().contains(address),
                         peers::isUp,
@@ -390,7 +391,7 @@ final class NodeInternode implements Internode, AutoCloseable {
                                 new SeedDiscovery.Environment(
                                         service,
                                         seeds,
-                                        this::contacts,
+                                        this::contacts, FirstStart.read(metadata.in(directory)),
                                         transport()::lastFailure,
                                         timer,
                                         timing.nanoTime()),

@@ -206,6 +206,7 @@ final class NodeMetadata implements LocalMetadata, AutoCloseable {
             made =
                     new NodeMetadata(
                             options, files, log, history, identity, views, machine, timing, tasks);
+            made.member.recordFirstStart(files, history, timing.wallMicros().getAsLong());
             made.begin();
             return made;
         } catch (IOException | RuntimeException e) {
@@ -287,7 +288,7 @@ final class NodeMetadata implements LocalMetadata, AutoCloseable {
             joinMarker.clear();
         } else if (!joinMarker.isSet()) {
             throw new IOException(
-                    ("Data directory %s belongs to node %s, which is not in cluster '%s' (any more); a new"
+                    ("Data directory %s belongs to node %s, which is not in cluster '%s' (any more). Keep a copy of it; a new"
                                     + " node needs an empty directory")
                             .formatted(
                                     options.dataDirectory(),
@@ -517,7 +518,7 @@ final class NodeMetadata implements LocalMetadata, AutoCloseable {
                 LOG.info("This node, {}, has left {}", hostId, after);
             } else if (last != null) {
                 servingStop.stop(
-                        ("Node %s was removed from cluster '%s'%s; to add it again, start it with an"
+                        ("Node %s was removed from cluster '%s'%s; to add it again, keep a copy of its data and start it with an"
                                         + " empty directory")
                                 .formatted(
                                         hostId,

@@ -2,6 +2,7 @@ package io.helenus.engine.node;
 
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.gossip.GossipService;
+import io.helenus.engine.cluster.identity.FirstStart;
 import io.helenus.engine.cluster.identity.SeedResolver;
 import io.helenus.engine.cluster.identity.SeedResolver.Seeds;
 import io.helenus.engine.cluster.messaging.Timer;
@@ -62,6 +63,7 @@ final class SeedDiscovery {
             GossipService gossip,
             SeedResolver seeds,
             Supplier<List<Endpoint>> contacts,
+            FirstStart firstStart,
             Function<Endpoint, @Nullable String> lastFailure,
             Timer timer,
             MonotonicClock nanoTime) {}
@@ -121,7 +123,7 @@ final class SeedDiscovery {
                 }
                 case DiscoveryOutcome.TimedOut late -> {
                     if (known != null) {
-                        LOG.warn(
+                        LOG.info(
                                 "{}; starting anyway, because this node is already a member of the cluster",
                                 describe(late));
                         return null;
@@ -220,7 +222,9 @@ final class SeedDiscovery {
     /// A member of an established cluster is not stopped by a seed that now belongs to another one.
     private void onRefused(DiscoveryOutcome.Refused refused) throws IOException {
         String text = "Seed %s refuses this node: %s".formatted(refused.by(), refused.why());
-        if (known == null || known.nodes().size() == 1) {
+        // A single node that has moved may still list its former address.
+        boolean wasOwnAddress = environment.firstStart().wasAt(refused.by());
+        if (known == null || (known.nodes().size() == 1 && !wasOwnAddress)) {
             throw new IOException(text);
         }
         LOG.warn("{}; ignoring that seed", text);

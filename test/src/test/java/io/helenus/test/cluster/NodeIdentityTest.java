@@ -40,6 +40,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// A node is its host id: addresses change, swap and are reused, and a node whose identity is in doubt
 /// does not serve. Nodes are named by their data directories, addresses by their last byte.
@@ -251,7 +253,7 @@ final class NodeIdentityTest {
         wiped.execute("CREATE TABLE ks.t (k int PRIMARY KEY)");
         start("b", 2, 1);
         start("c", 3, 1);
-        log.await("ERROR", "stops serving", "founded a second cluster", "removenode " + lost);
+        log.await("ERROR", "stops serving", "founded a second cluster", "Keep a copy", "removenode " + lost);
         assertThatThrownBy(() -> wiped.count("ks.t", ConsistencyLevel.ONE))
                 .hasMessageContaining("This node has stopped serving");
         Waiting.until("the CQL port closed", () -> wiped.servesClients() ? "it is open" : null);
@@ -309,6 +311,35 @@ final class NodeIdentityTest {
         GossipingNode old = start("b", 2, 1, 2);
         Waiting.until("the CQL port closed", () -> wiped.servesClients() ? "it is open" : null);
         assertThat(old.servesClients()).isTrue();
+    }
+
+    /// The other cluster is at 1 and 2, and has 1 as its seed. The stranger begins at one address and restarts at another.
+    @ParameterizedTest
+    @CsvSource({"3, 2, 2", "3, 1, 1", "2, 2, 2", "1, 1, 1", "1, 2, 1"})
+    void anUnrelatedClusterDoesNotStopANodeAtAReusedAddress(int first, int reused, int seed) throws Exception {
+        if (first < 3) {
+            createStranger(first);
+        }
+        start("node1", 1);
+        start("node2", 2, 1);
+        if (first == 3) {
+            createStranger(first);
+        }
+        stop("node" + reused);
+
+        GossipingNode stranger = start("stranger", reused, seed);
+
+        log.await("WARN", "stays in its own cluster");
+        assertThat(stranger.count("ks.t", ConsistencyLevel.ONE)).isOne();
+        assertThat(running.values()).allMatch(GossipingNode::servesClients);
+    }
+
+    private void createStranger(int at) throws Exception {
+        GossipingNode stranger = start("stranger", at);
+        stranger.execute(Keyspaces.create("ks"));
+        stranger.execute("CREATE TABLE ks.t (k int PRIMARY KEY)");
+        stranger.execute("INSERT INTO ks.t (k) VALUES (1)");
+        stop("stranger");
     }
 
     @Test

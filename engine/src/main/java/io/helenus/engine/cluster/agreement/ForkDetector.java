@@ -114,7 +114,7 @@ final class ForkDetector {
 
     static String declaredLost(UUID hostId) {
         return ("Node %s was declared lost by 'helenus node recovermetadata', or while two dead nodes were being"
-                        + " replaced or removed, and cannot rejoin with its data. Start it with an empty directory"
+                        + " replaced or removed, and cannot rejoin with its data. Keep a copy, which may have writes that no other node has. Start it with an empty directory"
                         + " and, if it is still in 'helenus node status', with replace_address")
                 .formatted(hostId);
     }

@@ -7,8 +7,10 @@ import io.helenus.engine.cluster.messaging.Message;
 import io.helenus.engine.cluster.messaging.MessagingVersion;
 import io.helenus.engine.cluster.messaging.Messenger;
 import io.helenus.engine.cluster.messaging.Verb;
+import io.helenus.engine.util.clock.WallClock;
 import io.helenus.gossip.Endpoint;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -22,19 +24,21 @@ import org.slf4j.LoggerFactory;
 public final class AddressClaims implements GossipListener {
     private static final Logger LOG = LoggerFactory.getLogger(AddressClaims.class);
     private static final int V7_BYTES = 4 * Long.BYTES;
-    private static final int BYTES = V7_BYTES + 2 * Integer.BYTES + 1;
+    private static final int V8_BYTES = V7_BYTES + 2 * Integer.BYTES + 1;
+    private static final int BYTES = V8_BYTES + Long.BYTES;
     private static final UUID NO_HOST = new UUID(0, 0);
 
     /// @param hostId that the sender has registered at this node's address, or `NO_HOST`
     /// @param nodes of the sender's cluster; 0 from a release that does not send it
     /// @param isSeed whether this node is one of the sender's seeds
-    private record Claim(UUID clusterId, UUID hostId, int nodes, int liveNodes, boolean isSeed) {
+    /// @param firstStartMicros of the sender; 0 if it is unknown
+    private record Claim(UUID clusterId, UUID hostId, int nodes, int liveNodes, boolean isSeed, long firstStartMicros) {
         static Claim read(ByteBuffer in) {
             UUID clusterId = new UUID(in.getLong(), in.getLong());
             UUID hostId = new UUID(in.getLong(), in.getLong());
             return in.hasRemaining()
-                    ? new Claim(clusterId, hostId, in.getInt(), in.getInt(), in.get() != 0)
-                    : new Claim(clusterId, hostId, 0, 0, false);
+                    ? new Claim(clusterId, hostId, in.getInt(), in.getInt(), in.get() != 0, in.hasRemaining() ? in.getLong() : 0)
+                    : new Claim(clusterId, hostId, 0, 0, false, 0);
         }
 
         boolean isOfAddress() {
@@ -43,6 +47,8 @@ public final class AddressClaims implements GossipListener {
     }
 
     private final Messenger messenger;
+    private final FirstStart firstStart;
+    private final WallClock wallMicros;
     private final Supplier<@Nullable ClusterState> state;
     private final Predicate<Endpoint> isSeed;
     private final Predicate<Endpoint> isUp;
@@ -52,12 +58,13 @@ public final class AddressClaims implements GossipListener {
     /// @param isSeed whether an address is among this node's configured seeds
     /// @param stopServing takes this node out of service, with the reason
     public AddressClaims(
-            Messenger messenger,
-            Supplier<@Nullable ClusterState> state,
+            Messenger messenger, FirstStart firstStart, WallClock wallMicros, Supplier<@Nullable ClusterState> state,
             Predicate<Endpoint> isSeed,
             Predicate<Endpoint> isUp,
             Consumer<String> stopServing) {
         this.messenger = messenger;
+        this.firstStart = firstStart;
+        this.wallMicros = wallMicros;
         this.state = state;
         this.isSeed = isSeed;
         this.isUp = isUp;
@@ -82,13 +89,17 @@ public final class AddressClaims implements GossipListener {
         ByteBuffer payload = ByteBuffer.allocate(BYTES);
         put(payload, known.clusterId());
         put(payload, registeredHostId);
-        if (messenger.versionOf(address) >= MessagingVersion.V8) {
+        int version = Math.min(messenger.versionOf(address), MessagingVersion.V9);
+        if (version >= MessagingVersion.V8) {
             long live =
                     known.nodes().values().stream().map(ClusterNode::endpoint).filter(isUp).count();
             payload.putInt(known.nodes().size())
                     .putInt((int) live)
                     .put((byte) (isSeed.test(address) ? 1 : 0));
-            messenger.send(address, Verb.ADDRESS_CLAIM, MessagingVersion.V8, payload.flip());
+            if (version >= MessagingVersion.V9) {
+                payload.putLong(firstStart.micros());
+            }
+            messenger.send(address, Verb.ADDRESS_CLAIM, version, payload.flip());
         } else if (!registeredHostId.equals(NO_HOST)) {
             messenger.send(address, Verb.ADDRESS_CLAIM, payload.flip());
         }
@@ -101,7 +112,7 @@ public final class AddressClaims implements GossipListener {
     private void onClaim(Endpoint from, Message message) {
         ByteBuffer payload = message.payload().duplicate();
         ClusterState own = state.get();
-        if (own == null || payload.remaining() != BYTES && payload.remaining() != V7_BYTES) {
+        if (own == null || !List.of(V7_BYTES, V8_BYTES, BYTES).contains(payload.remaining())) {
             return;
         }
         Claim claim = Claim.read(payload);
@@ -127,15 +138,17 @@ public final class AddressClaims implements GossipListener {
         }
         stopServing.accept(
                 ("%s, so this node has founded a second cluster, probably after losing its data"
-                                + " directory. Run 'helenus node removenode %s' in the other cluster,"
-                                + " then start this node with an empty directory and one of that"
-                                + " cluster's nodes as its seed")
+                                + " directory. Keep a copy of this directory: no other cluster has its writes."
+ + " Run 'helenus node removenode %s' in the other cluster, then start this node with an empty directory and one of that"
+ + " cluster's nodes as its seed. If the clusters are unrelated, remove each from the other's seeds instead")
                         .formatted(finding, claim.isOfAddress() ? claim.hostId() : "OLD_HOST_ID"));
     }
 
     private boolean mustStop(ClusterState own, Endpoint from, Claim claim) {
         int nodes = own.nodes().size();
-        if (own.node(from) != null) {
+        // Names have defaults and addresses are reused, but an operator has chosen the seeds.
+        boolean isRelated = claim.isSeed() || isSeed.test(from);
+        if (!isRelated || own.node(from) != null || !firstStart.mayFollowDiskLoss(messenger.self(), claim.firstStartMicros(), wallMicros.getAsLong())) {
             return false;
         }
         if (!claim.isOfAddress()) {

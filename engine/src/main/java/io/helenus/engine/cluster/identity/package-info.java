@@ -7,6 +7,7 @@
 /// | `SeedResolver`     | resolves `SeedNames` to addresses                                        |
 /// | `PeerDirectory`    | matches registered addresses with the host ids that gossip finds at them |
 /// | `AddressAnnouncer` | keeps this node's addresses in the metadata log up to date               |
+/// | `FirstStart`       | records where and when this node began with an empty directory           |
 /// | `AddressClaims`    | detects that this node has founded a second cluster                      |
 ///
 /// The wiring in `node` is the only caller. `SeedResolver` blocks, and runs on the starting thread and
@@ -31,8 +32,9 @@
 /// # A second cluster
 ///
 /// A node sends `ADDRESS_CLAIM` when it finds another host id at a registered address, and whenever gossip meets another
-/// cluster of the same name. A recipient with another cluster id, in which the sender's address is not registered, stops
-/// serving in these cases:
+/// cluster of the same name. A recipient with another cluster id, in which the sender's address is not registered, may be a seed that
+/// has lost its disk. That requires that one of the two nodes is a seed of the other, and that the recipient's first start was at
+/// its present address, within the last 7 days, and after the sender's. It then stops serving in these cases:
 ///
 /// | the sender's cluster | the recipient's cluster |
 /// |---|---|
@@ -49,6 +51,9 @@
 /// | host id | 16 | that the sender has registered for the recipient; from version 8, zeros for none |
 /// | nodes, live nodes | 4 + 4 | from version 8: of the sender's cluster |
 /// | seed | 1 | from version 8: 1 if the recipient is a seed of the sender |
+/// | first start | 8 | from version 9: the sender's, in microseconds since 1970; 0 if unknown |
+///
+/// The file `first-start` in the metadata directory is the text `1 ADDRESS MICROSECONDS`. A node without it never stops.
 @NullMarked
 package io.helenus.engine.cluster.identity;
 

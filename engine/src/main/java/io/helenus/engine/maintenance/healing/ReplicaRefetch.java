@@ -134,7 +134,7 @@ final class ReplicaRefetch {
                 corruptReports.clear();
                 throw new TransferException(
                         Reason.BLOCKED,
-                        "No replica has a sound copy of some rows. Restore the SSTable from a backup, or discard it on each replica");
+                        "No replica has a sound copy of some rows. Restore the SSTable from a backup, or keep a copy and discard it on each replica");
             }
             List<Member> sources = intact.isEmpty() ? others : sources(replication, node, intact);
             if (!QuorumOverlap.holds(replication, node.location().dataCenter(), others, sources)) {

@@ -188,7 +188,7 @@ final class ShadowedRows {
                 refetch.retryCorruptSources();
                 throw new TransferException(
                         Reason.BLOCKED,
-                        "Too many replicas are corrupt to tell deleted rows from unrepaired writes. Restore a corrupt SSTable from a backup, or discard it to accept that deleted rows can reappear");
+                        "Too many replicas are corrupt to tell deleted rows from unrepaired writes. Restore a corrupt SSTable from a backup, or keep a copy and discard it to accept that deleted rows can reappear");
             }
         }
     }

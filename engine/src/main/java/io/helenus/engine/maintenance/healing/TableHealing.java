@@ -222,7 +222,7 @@ final class TableHealing implements AutoCloseable {
         table.damaged().retire(files, lapsing(unverified));
         for (SSTable file : files) {
             LOG.info(
-                    "Table {}: healed {} from other replicas. The damaged file is in lost+found and can be deleted",
+                    "Table {}: healed {} from other replicas. The damaged file is in lost+found; keep a copy before you delete it",
                     table,
                     file);
         }

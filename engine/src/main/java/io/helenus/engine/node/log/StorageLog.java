@@ -216,7 +216,7 @@ public final class StorageLog implements StorageListener, MetricSource {
         LOG.warn(
                 "The commit log had writes to tables that are not in this node's metadata. They are kept"
                         + " in {}. That file belongs to another node, or has writes to a table that "
-                        + "was dropped long ago, in which case it can be deleted",
+                        + "was dropped long ago. Keep a copy before you delete it",
                 keptAs);
     }
 

@@ -176,7 +176,7 @@ public final class OrphanFiles {
         }
         LOG.warn(
                 "The last manifest edit is incomplete; moved its SSTable to {}. After a power loss or a"
-                        + " full disk, delete that file. Otherwise the manifest was damaged and rows are"
+                        + " full disk, that file is not needed, but keep a copy until a repair has run. Otherwise the manifest was damaged and rows are"
                         + " missing until repair copies them from other replicas. To restore them at once,"
                         + " rename the file to {} and run 'nodetool refresh'",
                 kept,

@@ -180,7 +180,7 @@ public final class Reencryption {
         }
         return entry.area() == KeyUsage.Area.COMMIT_LOG
                 ? "the commit log still needs this segment"
-                : "a segment that replay has put aside is not rewritten; move or delete it";
+                : "a segment that replay has put aside is not rewritten; keep a copy elsewhere and delete it";
     }
 
     private void requireRunning() throws InterruptedIOException {

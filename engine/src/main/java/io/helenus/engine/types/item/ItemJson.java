@@ -223,7 +223,7 @@ public final class ItemJson {
 
     private static InvalidItemException notAnItem() {
         return new InvalidItemException(
-                "A row's item column is not valid DynamoDB JSON; correct or delete the row with"
+                "A row's item column is not valid DynamoDB JSON; keep a copy, then correct or delete the row with"
                         + " CQL");
     }
 }

@@ -327,7 +327,7 @@ final class ExportJob {
             Files.writeString(noted, id, StandardOpenOption.CREATE, StandardOpenOption.SYNC);
         } else if (Files.exists(noted) && !Files.readString(noted).equals(id)) {
             throw new BulkFailure(
-                    "%s has rows of another table with this name: delete it to start over"
+                    "%s has rows of another table with this name: move it away to start over"
                             .formatted(parts));
         }
     }
@@ -384,7 +384,7 @@ final class ExportJob {
             for (int i = 0; i < RANGES; i++) {
                 if (finished(i) != null) {
                     throw new BulkFailure(
-                            "%s is left from another export to the same file: delete it, or finish that one%s"
+                            "%s is left from another export to the same file: move it away, or finish that one%s"
                                     .formatted(parts, columnsOf(Files.readString(noted))));
                 }
             }

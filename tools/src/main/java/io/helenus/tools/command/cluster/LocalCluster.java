@@ -148,8 +148,8 @@ public final class LocalCluster {
         }
         if (plan != null && !plan.samePlaces(found.nodes())) {
             throw new ClusterFailure(
-                    ("%s holds a stopped cluster of %s from %s on: start that one again, delete the"
-                                    + " directory or choose another one with --data")
+                    ("%s holds a stopped cluster of %s from %s on: start that one again, choose another"
+ + " directory with --data, or keep a copy of this one and delete it")
                             .formatted(
                                     directory,
                                     found.plan().text(),

@@ -144,7 +144,7 @@ final class ExportTask {
         Path stale = out.staleFile();
         if (stale != null) {
             console.warn(
-                    "Warning: %s is not part of this export, but looks like its next file: delete it and those with higher numbers"
+                    "Warning: %s is not part of this export, but looks like its next file: move it and those with higher numbers away"
                             .formatted(stale));
         }
     }

@@ -41,7 +41,7 @@ public final class StartFailure {
         for (@Nullable Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof CorruptSegmentException damage) {
                 return text
-                        + ". With --set commitlog_ignore_replay_errors=true the node starts"
+                        + ". Keep a copy of the commit log directory. With --set commitlog_ignore_replay_errors=true the node starts"
                         + " without "
                         + (damage.isMissing() ? "them" : "what follows in this segment");
             }

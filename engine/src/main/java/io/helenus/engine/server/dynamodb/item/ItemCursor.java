@@ -111,7 +111,7 @@ public final class ItemCursor {
 
     private static ApiException notAnItem(String table, InvalidItemException cause) {
         return ApiException.validation(
-                "A row of table %s does not hold DynamoDB JSON; overwrite or delete it: %s"
+                "A row of table %s does not hold DynamoDB JSON; keep a copy, then overwrite or delete it: %s"
                         .formatted(table, cause.getMessage()));
     }
 }

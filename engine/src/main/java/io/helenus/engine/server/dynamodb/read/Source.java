@@ -90,7 +90,7 @@ record Source(ItemTable table, @Nullable ItemIndex index, ReplicatedTable stored
         Item key = pagingKey(rowKey);
         if (key == null) {
             throw ApiException.validation(
-                    "A row of table %s at token %s has no valid DynamoDB key; delete it with CQL"
+                    "A row of table %s at token %s has no valid DynamoDB key; keep a copy and delete it with CQL"
                             .formatted(table.name(), RowKeys.token(rowKey, 0)));
         }
         return key;
