@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Counts the stalls of event loops, and logs each with the loop's stack. A loop stalls when it does not poll its sockets
+/// Counts the stalls of event loops, and logs some with the loop's stack. A loop stalls when it does not poll its sockets
 /// for 50 ms.
 ///
 /// Each loop times its own turns ([TimedHandler]). The watchdog's thread samples the stack of a turn that is about to
@@ -25,12 +25,15 @@ public final class LoopWatchdog implements AutoCloseable {
     /// A stall of this length is logged before its end, which may never come.
     private static final long LASTING_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    private static final int LINES_PER_MINUTE = 30;
+    /// For the beginning and the end of one lasting stall. Shorter stalls get one line a minute.
+    private static final int LASTING_LINES_PER_MINUTE = 2;
+
     private static final int FRAMES_MAX = 24;
 
     private final MonotonicClock nanoTime;
     private final Consumer<String> log;
     private final LineBudget lines;
+    private final LineBudget lastingLines;
     private final List<Watch> watches = new CopyOnWriteArrayList<>();
     private volatile @Nullable Thread thread; // written under the monitor
     private volatile boolean isAsleep;
@@ -40,7 +43,8 @@ public final class LoopWatchdog implements AutoCloseable {
     public LoopWatchdog(MonotonicClock nanoTime, Consumer<String> log) {
         this.nanoTime = nanoTime;
         this.log = log;
-        lines = new LineBudget(LINES_PER_MINUTE, nanoTime);
+        lines = new LineBudget(1, nanoTime);
+        lastingLines = new LineBudget(LASTING_LINES_PER_MINUTE, nanoTime);
     }
 
     /// Returns handlers whose event loops are watched.
@@ -167,7 +171,7 @@ public final class LoopWatchdog implements AutoCloseable {
         }
 
         private void report(String verb, long turn, long nanos) {
-            if (!lines.take()) {
+            if (!(nanos >= LASTING_NANOS ? lastingLines : lines).take()) {
                 unlogged++;
                 return;
             }

@@ -89,10 +89,10 @@ class LoopWatchdogTest {
                 runTurn(loops, 50);
             }
             assertThat(watchdog.stalls()).isEqualTo(40);
-            for (int i = 0; i < 30; i++) {
-                assertThat(lines.poll(30, SECONDS)).contains("stalled for 50 ms");
-            }
-            assertThat(lines).hasSizeLessThan(2); // two seconds have passed
+            assertThat(lines.poll(30, SECONDS)).contains("stalled for 50 ms");
+
+            runTurn(loops, 1000);
+            assertThat(lines.poll(30, SECONDS)).contains("stalled for 1000 ms", "earlier stalls were not logged");
         }
     }
 
