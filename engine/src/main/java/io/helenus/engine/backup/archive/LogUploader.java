@@ -180,7 +180,7 @@ final class LogUploader {
         void uploadHead() throws IOException {
             Progress saved = timeline.progress();
             Head head = new Head(saved.through(), saved.logEnd(), catalogVersion);
-            store.put(timeline.id(), head);
+            store.put(timeline.id(), head, recorder.mayRotateHead());
             timeline.setUploadedHead(head);
             uploadedThrough = head.through();
             headNanos = environment.storage().nanoTime();

@@ -131,6 +131,11 @@ final class Recorder implements UnloggedChanges {
         return timeline;
     }
 
+    boolean mayRotateHead() {
+        ClusterState known = state;
+        return known != null && known.featureLevel() > FeatureLevel.SEVEN;
+    }
+
     boolean isMember(UUID host) {
         ClusterState known = state;
         return known == null

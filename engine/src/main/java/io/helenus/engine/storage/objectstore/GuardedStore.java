@@ -65,6 +65,11 @@ public final class GuardedStore implements ObjectStore {
     }
 
     @Override
+    public boolean overwrite(String key, byte[] content) throws IOException {
+        return guarded(() -> store.overwrite(key, content));
+    }
+
+    @Override
     public boolean putIfAbsent(String key, byte[] content) throws IOException {
         return guarded(() -> store.putIfAbsent(key, content));
     }

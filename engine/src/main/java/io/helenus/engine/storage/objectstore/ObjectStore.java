@@ -41,6 +41,15 @@ public interface ObjectStore extends AutoCloseable {
         put(key, new ByteArrayInputStream(content), content.length);
     }
 
+    /// Replaces a small object that this process writes often. In a versioned bucket it also deletes the version of the previous
+    /// call, if that had the same key.
+    ///
+    /// @return false if the store keeps that version
+    default boolean overwrite(String key, byte[] content) throws IOException {
+        put(key, content);
+        return true;
+    }
+
     /// Stores a small object unless the key exists. Of two concurrent calls, only one stores its content.
     ///
     /// @return whether the object now has this content. Equal content counts, because a request whose response

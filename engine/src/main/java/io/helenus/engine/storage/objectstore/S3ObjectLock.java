@@ -67,7 +67,7 @@ final class S3ObjectLock {
                         new Lock(lock.until().isAfter(now) ? lock.mode() : rule.mode(), until));
             }
         } catch (ObjectStoreException e) {
-            var _ = refusal(e);
+            var _ = S3Failure.refusal(e);
             cached = new Rule("", 0, now);
             LOG.warn(
                     "{}. Object Lock is not extended for reused SSTables; allow s3:GetObjectRetention and s3:PutObjectRetention",
@@ -127,7 +127,7 @@ final class S3ObjectLock {
                             response -> parseRule(response, now));
         } catch (ObjectStoreException e) {
             // Services and buckets without Object Lock respond with various errors.
-            if (refusal(e).status() == FORBIDDEN && !hasLoggedUnknownRule.getAndSet(true)) {
+            if (S3Failure.refusal(e).status() == FORBIDDEN && !hasLoggedUnknownRule.getAndSet(true)) {
                 LOG.warn(
                         "{}. If the bucket has Object Lock, allow s3:GetBucketObjectLockConfiguration so that reused SSTables stay locked",
                         e.getMessage());
@@ -170,11 +170,5 @@ final class S3ObjectLock {
         }
     }
 
-    /// Rethrows a failure that may pass.
-    private static S3Failure refusal(ObjectStoreException e) throws ObjectStoreException {
-        if (e.getCause() instanceof S3Failure failure && !failure.isTransient()) {
-            return failure;
-        }
-        throw e;
-    }
+    
 }

@@ -29,15 +29,17 @@ import org.slf4j.LoggerFactory;
 public final class S3Store implements ObjectStore {
     private static final Logger LOG = LoggerFactory.getLogger(S3Store.class);
     private static final int PRECONDITION_FAILED = 412;
-    private static final int NOT_IMPLEMENTED = 501;
+    private static final int BAD_REQUEST = 400;
 
     private final StoreLocation.Bucket bucket;
     private final S3Client client;
     private final S3ObjectLock objectLock;
+    private final S3Versions versions;
     private final LongSupplier random;
     private final TransferPool transfers;
     private final AtomicBoolean hasLoggedRefusal = new AtomicBoolean();
     private volatile @Nullable Boolean conditionalWrites; // null until it has been probed
+    private volatile boolean lacksListObjectsV2;
 
     /// A store with one request in flight for each caller.
     public S3Store(
@@ -63,6 +65,7 @@ public final class S3Store implements ObjectStore {
         this.random = random;
         this.client = new S3Client(bucket, environment, retries, clock, random);
         objectLock = new S3ObjectLock(client, clock);
+        versions = new S3Versions(client, bucket.prefix(), clock, random);
     }
 
     @Override
@@ -81,29 +84,42 @@ public final class S3Store implements ObjectStore {
     }
 
     @Override
+    public boolean overwrite(String key, byte[] content) throws IOException {
+        return versions.overwrite(key, content);
+    }
+
+    @Override
     public boolean putIfAbsent(String key, byte[] content) throws IOException {
         // Also spares the probe, and protects an object if a proxy begins to drop the header.
         if (find(key).isPresent()) {
             return ObjectContent.isStored(this, key, content);
-        } else if (!hasConditionalWrites()) {
-            return new ClaimedWrites(this, client::pause, random).putIfAbsent(key, content);
+        } else if (hasConditionalWrites()) {
+            try {
+                return putConditionally(key, content) || ObjectContent.isStored(this, key, content);
+            } catch (ObjectStoreException e) {
+                var _ = S3Failure.refusal(e);
+                conditionalWrites = null; // the service or a proxy may have changed
+                if (hasConditionalWrites()) {
+                    throw e;
+                }
+            }
         }
-        return putConditionally(key, content, PRECONDITION_FAILED) != PRECONDITION_FAILED
-                || ObjectContent.isStored(this, key, content);
+        return new ClaimedWrites(this, client::pause, random).putIfAbsent(key, content);
     }
 
-    /// @param accepted the statuses besides success that are no error
-    /// @return the status
-    private int putConditionally(String key, byte[] content, Integer... accepted)
-            throws IOException {
+    /// @return false if the object exists
+    private boolean putConditionally(String key, byte[] content) throws IOException {
         return client.call(
                 "write",
                 key,
                 request(HttpMethod.PUT, key).withHeader("If-None-Match", "*").withBody(content),
-                response ->
-                        List.of(accepted).contains(response.statusCode())
-                                ? response.statusCode()
-                                : successful(response).statusCode());
+                response -> {
+                    if (response.statusCode() == PRECONDITION_FAILED) {
+                        return false;
+                    }
+                    var _ = successful(response);
+                    return true;
+                });
     }
 
     /// Tries once to replace an object with a conditional write. Some services ignore the condition and report success.
@@ -113,10 +129,11 @@ public final class S3Store implements ObjectStore {
             String probe = "probes/%016x".formatted(random.getAsLong());
             put(probe, new byte[] {1});
             try {
-                known =
-                        putConditionally(
-                                        probe, new byte[] {2}, PRECONDITION_FAILED, NOT_IMPLEMENTED)
-                                == PRECONDITION_FAILED;
+                known = !putConditionally(probe, new byte[] {2});
+            } catch (ObjectStoreException e) {
+                // The same write has just succeeded without the header, so any refusal is about it.
+                var _ = S3Failure.refusal(e);
+                known = false;
             } finally {
                 boolean _ = deleteIfAllowed(probe);
             }
@@ -246,8 +263,8 @@ public final class S3Store implements ObjectStore {
         final SortedMap<String, ObjectInfo> objects = new TreeMap<>();
         final SortedSet<String> folders = new TreeSet<>();
 
-        /// @return the token of the next page, or an empty one
-        String add(XmlElement page, String prefix) throws IOException {
+        /// @return the parameter that requests the next page, if there is one
+        Map<String, String> add(XmlElement page, String prefix) throws IOException {
             try {
                 for (XmlElement object : page.childrenWithName("Contents")) {
                     String key = text(object, "Key").substring(bucket.prefix().length());
@@ -272,26 +289,43 @@ public final class S3Store implements ObjectStore {
             } catch (NumberFormatException | DateTimeException | IndexOutOfBoundsException e) {
                 throw new IOException("the listing has an invalid key, size or date", e);
             }
-            return text(page, "IsTruncated").equals("true")
-                    ? text(page, "NextContinuationToken")
-                    : "";
+            if (!text(page, "IsTruncated").equals("true")) {
+                return Map.of();
+            } else if (page.childrenWithName("Marker").isEmpty() || !page.childrenWithName("NextContinuationToken").isEmpty()) {
+                return Map.of("continuation-token", text(page, "NextContinuationToken"));
+            }
+            // The first version of ListObjects, with which some services respond to the second.
+            List<XmlElement> contents = page.childrenWithName("Contents");
+            boolean hasMarker = contents.isEmpty() || page.childrenWithName("NextMarker").stream().anyMatch(each -> !each.content().isEmpty());
+            return Map.of("marker", hasMarker ? text(page, "NextMarker") : text(contents.getLast(), "Key"));
         }
     }
 
     private Listing listing(String prefix, boolean oneLevel) throws IOException {
-        Map<String, String> query =
-                new HashMap<>(
-                        Map.of(
-                                "list-type",
-                                "2",
-                                "prefix",
-                                bucket.prefix() + ObjectKeys.checkedPrefix(prefix)));
+        if (!lacksListObjectsV2) {
+            try {
+                return listing(prefix, oneLevel, Map.of("list-type", "2"));
+            } catch (ObjectStoreException e) {
+                S3Failure refusal = S3Failure.refusal(e);
+                if (!refusal.isUnsupported() && refusal.status() != BAD_REQUEST) {
+                    throw e;
+                }
+            }
+        }
+        Listing listing = listing(prefix, oneLevel, Map.of());
+        lacksListObjectsV2 = true;
+        return listing;
+    }
+
+    private Listing listing(String prefix, boolean oneLevel, Map<String, String> version) throws IOException {
+        Map<String, String> query = new HashMap<>(version);
+        query.put("prefix", bucket.prefix() + ObjectKeys.checkedPrefix(prefix));
         if (oneLevel) {
             query.put("delimiter", "/");
         }
         Listing listing = new Listing();
         while (true) {
-            String token =
+            Map<String, String> next =
                     client.call(
                             "list",
                             prefix,
@@ -301,13 +335,14 @@ public final class S3Store implements ObjectStore {
                                             S3Failure.document(
                                                     successful(response), "ListBucketResult"),
                                             prefix));
-            if (token.isEmpty()) {
+            if (next.isEmpty()) {
                 return listing;
-            } else if (token.equals(query.put("continuation-token", token))) {
+            } else if (query.entrySet().containsAll(next.entrySet())) {
                 throw new ObjectStoreException(
                         "Cannot list %s: the store repeats a page"
                                 .formatted(bucket.describe(prefix)));
             }
+            query.putAll(next);
         }
     }
 

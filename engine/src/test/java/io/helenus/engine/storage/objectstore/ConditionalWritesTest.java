@@ -33,8 +33,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/// [S3Store#putIfAbsent] on a mock service that ignores or rejects `If-None-Match`, which SeaweedFS does not.
+/// [S3Store] on a mock service that ignores or refuses `If-None-Match` and other optional features, which SeaweedFS does not.
 @Tag("ci")
 final class ConditionalWritesTest {
     private static final Instant NOW = Instant.parse("2030-01-01T00:00:00Z");
@@ -45,7 +46,10 @@ final class ConditionalWritesTest {
     private final NavigableMap<String, Stored> objects = new ConcurrentSkipListMap<>();
     private volatile int conditionalStatus = 200;
     private volatile boolean listsObjects = true;
-    private volatile boolean refusesDeletions;
+    private volatile int deletionStatus = 200;
+    private volatile String code = "AccessDenied";
+    private volatile int listV2Status = 200;
+    private volatile boolean pagesByMarker;
     private HttpServer server;
     private ObjectStore store;
 
@@ -80,7 +84,9 @@ final class ConditionalWritesTest {
         int status = 200;
         byte[] response = new byte[0];
         if (key.isEmpty()) {
-            response = listing(exchange.getRequestURI().getQuery());
+            String query = exchange.getRequestURI().getQuery();
+ status = query.contains("list-type") ? listV2Status : 200;
+ response = pagesByMarker ? pageOfOne(query) : listing(query);
         } else if (method.equals("PUT")) {
             status =
                     exchange.getRequestHeaders().containsKey("If-None-Match")
@@ -88,10 +94,10 @@ final class ConditionalWritesTest {
                             : 200;
             if (status == 200) {
                 objects.put(key, new Stored(ByteBuffer.wrap(body), NOW));
+ exchange.getResponseHeaders().set("x-amz-version-id", UUID.nameUUIDFromBytes(body).toString());
             }
-        } else if (method.equals("DELETE") && refusesDeletions) {
-            status = 403;
-            response = "<Error><Code>AccessDenied</Code></Error>".getBytes(UTF_8);
+        } else if (method.equals("DELETE") && deletionStatus != 200) {
+ status = deletionStatus;
         } else if (method.equals("DELETE")) {
             objects.remove(key);
         } else if (stored == null) {
@@ -103,13 +109,22 @@ final class ConditionalWritesTest {
             exchange.getResponseHeaders().set("Last-Modified", "Tue, 01 Jan 2030 00:00:00 GMT");
             exchange.getResponseHeaders().set("Content-Length", String.valueOf(response.length));
         }
-        boolean hasBody = response.length > 0 && !method.equals("HEAD");
+        if (status != 200 && status != 404) {
+ response = "<Error><Code>%s</Code></Error>".formatted(code).getBytes(UTF_8);
+}
+boolean hasBody = response.length > 0 && !method.equals("HEAD");
         try (exchange) {
             exchange.sendResponseHeaders(status, hasBody ? response.length : -1);
             if (hasBody) {
                 exchange.getResponseBody().write(response);
             }
         }
+    }
+
+    private byte[] pageOfOne(String query) {
+        String key = objects.higherKey(query.contains("marker=") ? query.replaceFirst(".*marker=([^&]*).*", "$1") : "");
+        return "<ListBucketResult><Marker/><IsTruncated>%s</IsTruncated><Contents><Key>%s</Key><Size>1</Size><LastModified>%s</LastModified></Contents></ListBucketResult>"
+                .formatted(!objects.lastKey().equals(key), key, NOW).getBytes(UTF_8);
     }
 
     private byte[] listing(String query) {
@@ -131,7 +146,7 @@ final class ConditionalWritesTest {
     @ParameterizedTest
     @CsvSource({"200, false", "501, false", "200, true"})
     void onlyOneOfSeveralWritersStoresItsContent(int status, boolean isLocked) throws Exception {
-        refusesDeletions = isLocked;
+        deletionStatus = isLocked ? 403 : 200;
         conditionalStatus = status;
         List<Callable<Boolean>> writers =
                 IntStream.range(0, 4)
@@ -171,5 +186,48 @@ final class ConditionalWritesTest {
         assertThatThrownBy(() -> store.putIfAbsent("a", new byte[1]))
                 .hasMessageContainingAll("If-None-Match", "consistent listings");
         assertThat(objects).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"400, NotImplemented", "400, InvalidArgument", "403, AccessDenied", "405, MethodNotAllowed", "409, FileAlreadyExists", "500, NotImplemented"})
+    void anyRefusalOfTheConditionLeadsToClaims(int status, String refusal) throws IOException {
+        conditionalStatus = status;
+        code = refusal;
+        assertThat(store.putIfAbsent("a", new byte[1])).isTrue();
+        assertThat(objects).containsOnlyKeys("a");
+    }
+
+    @Test
+    void throttlingIsNoRefusal() {
+        conditionalStatus = 503;
+        code = "SlowDown";
+        assertThatThrownBy(() -> store.putIfAbsent("a", new byte[1])).hasMessageContaining(code);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"412, ''", "409, Conflict", "403, ObjectUnderActiveHold", "400, NotImplemented"})
+    void aProtectedObjectStays(int status, String refusal) throws IOException {
+        deletionStatus = status;
+        code = refusal;
+        assertThat(store.deleteIfAllowed("a")).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {200, 400, 501})
+    void listingsFallBackToMarkers(int status) throws IOException {
+        listV2Status = status;
+        pagesByMarker = true;
+        List<String> keys = List.of("a", "b", "c");
+        for (String key : keys) {
+            store.put(key, new byte[1]);
+        }
+        assertThat(store.list("")).extracting(ObjectInfo::key).isEqualTo(keys);
+    }
+
+    @Test
+    void aServiceThatIgnoresVersionIdsKeepsTheObject() throws IOException {
+        assertThat(store.overwrite("a", new byte[] {1})).isTrue();
+        assertThat(store.overwrite("a", new byte[] {2})).isFalse();
+        assertThat(objects).containsOnlyKeys("a");
     }
 }

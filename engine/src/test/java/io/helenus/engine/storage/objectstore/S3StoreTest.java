@@ -4,10 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.davidmoten.aws.lw.client.HttpMethod;
+import io.helenus.engine.backup.archive.format.ArchiveStore;
+import io.helenus.engine.backup.archive.format.Head;
+import io.helenus.engine.backup.archive.format.TimelineId;
 import io.helenus.engine.backup.objects.SSTableObjects;
 import io.helenus.engine.backup.objects.SSTableUploader;
 import io.helenus.engine.backup.objects.StoredObject;
 import io.helenus.engine.backup.objects.TransferListener;
+import io.helenus.engine.storage.encryption.EncryptedBytes;
 import io.helenus.engine.storage.files.NioStorageFiles;
 import io.helenus.testing.S3Server;
 import java.io.ByteArrayInputStream;
@@ -286,5 +290,34 @@ final class S3StoreTest extends ObjectStoreContract {
         assertThat(store.deleteIfAllowed("a")).isFalse();
         server.fault("kind=error&method=DELETE");
         assertThatThrownBy(() -> store.deleteIfAllowed("a")).hasMessageContaining("InternalError");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"deleting, true, 10, 1", "locking, true, 250, 3", "held, false, 10, 10"})
+    void theVersionsOfAnArchiveHeadAreBounded(String name, boolean mayRotate, int rounds, int versions) throws Exception {
+        String location = "s3://" + name + "?endpoint=" + server.endpoint();
+        S3Request bucket = S3Request.of(HttpMethod.PUT, "");
+        var _ = call(location, bucket.withHeader("x-amz-bucket-object-lock-enabled", "true"));
+        if (!name.equals("deleting")) {
+            String rule = "<ObjectLockConfiguration><ObjectLockEnabled>Enabled</ObjectLockEnabled><Rule><DefaultRetention>"
+                    + "<Mode>COMPLIANCE</Mode><Days>1</Days></DefaultRetention></Rule></ObjectLockConfiguration>";
+            var _ = call(location, bucket.withQuery(Map.of("object-lock", "")).withBody(rule.getBytes(StandardCharsets.UTF_8)));
+        }
+        TimelineId timeline = new TimelineId(new UUID(0, 1), new UUID(0, 2), new UUID(0, 3));
+        try (ObjectStore versioned = open(location, S3Server.CREDENTIALS, RETRIES)) {
+            ArchiveStore writer = new ArchiveStore(versioned, EncryptedBytes.NONE);
+            ArchiveStore reader = new ArchiveStore(versioned, EncryptedBytes.NONE);
+            for (int round = 0; round < rounds; round++) {
+                Head head = new Head(round, round, 1);
+                writer.put(timeline, head, mayRotate);
+                if (round % 240 < 10) {
+                    assertThat(writer.head(timeline)).contains(head);
+                    assertThat(reader.head(timeline)).contains(head);
+                }
+            }
+            assertThat(versioned.list("")).hasSize(name.equals("locking") ? 2 : 1);
+        }
+        String listed = call(location, S3Request.of(HttpMethod.GET, "").withQuery(Map.of("versions", "")));
+        assertThat(listed.split("/head</Key>", -1)).hasSize(versions + 1);
     }
 }

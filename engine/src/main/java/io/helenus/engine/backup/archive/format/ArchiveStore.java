@@ -20,6 +20,11 @@ import org.jspecify.annotations.Nullable;
 /// Reads and writes the objects below `archive/`. Any thread; every method blocks.
 public final class ArchiveStore {
     static final String HEAD = "head";
+    private static final String LATER_HEADS = "heads/";
+
+    /// Bounds the versions of one key: an hour at the default upload interval.
+    private static final int LATER_HEADS_MAX = 240;
+
     private static final String CATALOG = "catalog";
     private static final String PROBE = "probe";
     private static final String LOG = "log/";
@@ -32,12 +37,20 @@ public final class ArchiveStore {
     /// A log chunk in a listing.
     public record StoredChunk(LogChunk.Name name, long bytes) {}
 
+    /// The content of `head` as this process has written it last.
+    ///
+    /// @param keepsVersions whether the store has kept the version before it
+    /// @param laterHeads written below `heads/` since
+    private record Anchor(TimelineId timeline, Head head, boolean keepsVersions, int laterHeads) {}
+
     private final ObjectStore store;
     private final EncryptedBytes encryption;
     private final ArchiveKeys keys;
 
     /// The last timeline in which this process has recorded its start.
     private volatile @Nullable TimelineId started;
+
+    private volatile @Nullable Anchor anchor;
 
     public ArchiveStore(ObjectStore store, EncryptedBytes encryption) {
         this.store = store;
@@ -114,8 +127,32 @@ public final class ArchiveStore {
 
     /// Empty before the timeline's first upload has ended, and once its deletion has begun.
     public Optional<Head> head(TimelineId timeline) throws IOException {
+        Anchor own = anchor;
+        boolean isOwn = own != null && own.timeline().equals(timeline);
+        Optional<Head> first = Optional.empty();
         try {
-            return Optional.of(get(timeline.prefix() + HEAD, Head::decode));
+            first = findHead(timeline.prefix() + HEAD);
+        } finally {
+            if (own != null && isOwn && !first.equals(Optional.of(own.head()))) {
+                anchor = null; // the next round replaces a head that is lost or damaged
+                isOwn = false;
+            }
+        }
+        if (first.isEmpty() || (own != null && isOwn && !own.keepsVersions())) {
+            return first;
+        }
+        Optional<Head> later = findHead(laterKey(timeline, first.get()));
+        // The writer may have replaced the head and deleted its successor between the two reads.
+        return later.isPresent() ? later : findHead(timeline.prefix() + HEAD);
+    }
+
+    private static String laterKey(TimelineId timeline, Head head) {
+        return timeline.prefix() + LATER_HEADS + "%x-%x-%x".formatted(head.through(), head.logEnd(), head.catalogVersion());
+    }
+
+    private Optional<Head> findHead(String key) throws IOException {
+        try {
+            return Optional.of(get(key, Head::decode));
         } catch (ObjectNotFoundException _) {
             return Optional.empty();
         }
@@ -184,9 +221,27 @@ public final class ArchiveStore {
                 .orElse(0);
     }
 
-    public void put(TimelineId timeline, Head head) throws IOException {
+    /// One thread at a time.
+    ///
+    /// @param mayRotate whether all nodes read `heads/`
+    public void put(TimelineId timeline, Head head, boolean mayRotate) throws IOException {
         recordStart(timeline, head.logEnd());
-        int _ = put(timeline.prefix() + HEAD, Envelope.wrap(head.encode()));
+        ByteBuffer envelope = Envelope.wrap(head.encode());
+        Anchor last = anchor;
+        boolean wasRotating = mayRotate && last != null && last.timeline().equals(timeline) && last.keepsVersions();
+        if (last != null && wasRotating && last.laterHeads() < LATER_HEADS_MAX) {
+            int _ = put(laterKey(timeline, last.head()), envelope);
+            anchor = new Anchor(timeline, last.head(), true, last.laterHeads() + 1);
+            return;
+        }
+        anchor = null; // a write that fails may have taken effect
+        byte[] plain = new byte[envelope.limit()];
+        envelope.get(0, plain);
+        boolean keepsVersions = !store.overwrite(timeline.prefix() + HEAD, encryption.encrypts() ? encryption.encrypt(plain) : plain);
+        anchor = new Anchor(timeline, head, keepsVersions, 0);
+        if (wasRotating || (mayRotate && keepsVersions)) {
+            deleteAll(timeline.prefix() + LATER_HEADS);
+        }
     }
 
     public void put(Catalog catalog) throws IOException {
@@ -216,7 +271,11 @@ public final class ArchiveStore {
 
     /// Deletes the objects of a timeline after [#deleteHead], up to the first that the store protects.
     public void deleteRemainder(TimelineId timeline) throws IOException {
-        for (ObjectInfo object : store.list(timeline.prefix())) {
+        deleteAll(timeline.prefix());
+    }
+
+    private void deleteAll(String prefix) throws IOException {
+        for (ObjectInfo object : store.list(prefix)) {
             if (!store.deleteIfAllowed(object.key())) {
                 return;
             }

@@ -4,9 +4,13 @@
 /// | key below `archive/<cluster id>/<host id>/<timeline id>/` | content |
 /// |---|---|
 /// | `head` | how far the timeline reaches; replaced by every upload round |
+/// | `heads/<through>-<end>-<version>` | supersedes the `head` with these hexadecimal fields |
 /// | `catalog` | its events; replaced when they change |
 /// | `log/<position>-<arrival>` | a log chunk: where it begins (16 hexadecimal digits), and its first arrival time |
 /// | `starts/<position>` | an empty envelope: a process with encryption keys uploaded the chunks from here on |
+///
+/// In a versioned bucket, each round deletes the previous version of `head`. If the bucket refuses, from feature level 8 on the
+/// next 240 rounds write below `heads/` instead, because stores limit the versions of one key or slow down with them.
 ///
 /// The key of the chunks changes only at a start, so `ArchiveKeys` reads the headers of the chunks around each start and
 /// bisects between them. Earlier releases wrote no starts; their chunks are sampled. `ReadableCatalog` turns whatever
