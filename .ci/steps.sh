@@ -64,7 +64,7 @@ step_prerequisites() {
   local missing=() name
   for name in shellcheck flake8 mypy golang-go golang-github-gocql-gocql-dev python3-cassandra python3-lz4 \
     python3-pytest qemu-user-static python3-yaml curl debootstrap iproute2 openssl util-linux chromium \
-    prometheus openjdk-17-jdk-headless python3-pexpect python3-pyte less; do
+    prometheus openjdk-17-jdk-headless python3-pexpect python3-pyte less xfsprogs; do
     dpkg-query -W -f '${db:Status-Status}\n' "$name" 2>/dev/null | grep -qx installed || missing+=("$name")
   done
   if [ ${#missing[@]} -gt 0 ]; then

@@ -123,7 +123,7 @@ final class SeedDiscovery {
                 }
                 case DiscoveryOutcome.TimedOut late -> {
                     if (known != null) {
-                        LOG.info(
+                        LOG.warn(
                                 "{}; starting anyway, because this node is already a member of the cluster",
                                 describe(late));
                         return null;

@@ -11,7 +11,9 @@ import io.helenus.engine.util.clock.WallClock;
 import io.helenus.gossip.Endpoint;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -53,6 +55,7 @@ public final class AddressClaims implements GossipListener {
     private final Predicate<Endpoint> isSeed;
     private final Predicate<Endpoint> isUp;
     private final Consumer<String> stopServing;
+    private final Set<Endpoint> foreign = ConcurrentHashMap.newKeySet();
     private volatile @Nullable UUID warnedOf;
 
     /// @param isSeed whether an address is among this node's configured seeds
@@ -75,9 +78,18 @@ public final class AddressClaims implements GossipListener {
     /// Repeats the claim with each exchange: it may be lost, or arrive before the recipient has founded its cluster.
     @Override
     public void metOtherCluster(Endpoint address) {
+        foreign.add(address);
         ClusterState known = state.get();
         ClusterNode registered = known == null ? null : known.node(address);
         claim(address, registered == null ? NO_HOST : registered.hostId());
+    }
+
+    /// A member has the address again. Nothing may wait for the metadata epoch that the other cluster has reported from there.
+    @Override
+    public void up(Endpoint address) {
+        if (foreign.remove(address)) {
+            messenger.forgetEpoch(address);
+        }
     }
 
     /// Informs the node at an address of this cluster, and of the node that it has registered there.

@@ -469,6 +469,11 @@ public final class Messenger implements MessageTransport.Receiver, AutoCloseable
         return epochs.getOrDefault(node, 0L);
     }
 
+    /// For an address whose epoch was that of another cluster.
+    public void forgetEpoch(Endpoint node) {
+        epochs.remove(node);
+    }
+
     private void refuse(Endpoint from, Message message, int code, String text) {
         if (message.kind() == Message.Kind.REQUEST && !closed) {
             failWith(from, message, code, text);

@@ -20,6 +20,7 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /// Runs a node's background repairs, one job at a time: first for missed writes, then by the [RepairSchedule]. It has a
 /// repair thread only while it checks the schedule or runs a job, and a node that is alone has not even a timer. Any
@@ -151,9 +152,10 @@ final class AutoRepair {
         }
         TableSchema table = plan.segments().getFirst().table();
         RepairProgress result = run(service.newJob(plan));
+        boolean isRepeated = schedule.hasFailed(table); // any restart of a replica can fail it once
         schedule.ended(table, result.state() != State.COMPLETED);
-        if (result.state() == State.FAILED && mayWarn("failed " + table)) {
-            LOG.warn("Automatic repair failed and will be retried: {}", result.message());
+        if (result.state() == State.FAILED && mayWarn((isRepeated ? "failed again " : "failed ") + table)) {
+            LOG.atLevel(isRepeated ? Level.WARN : Level.INFO).log("Automatic repair failed and will be retried: {}", result.message());
         }
         return Next.after(0);
     }

@@ -146,6 +146,12 @@ final class RepairSchedule {
         }
     }
 
+    /// Whether the last automatic repair of a table did not complete.
+    boolean hasFailed(TableSchema table) {
+        TableState state = tables.get(table.id());
+        return state != null && state.hasFailed;
+    }
+
     Next next(ClusterState cluster) {
         if (!RepairTopology.isVerifying(cluster)) {
             return new Next(null, CHECK_MILLIS_MAX);

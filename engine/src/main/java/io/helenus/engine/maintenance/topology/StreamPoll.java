@@ -20,10 +20,14 @@ abstract class StreamPoll implements ResponseHandler {
     private static final Logger LOG = LoggerFactory.getLogger(StreamPoll.class);
     private static final Backoff BACKOFF = Backoff.ofMillis(20, 1_000);
 
+    /// A node that has just started or is an epoch behind delays a few polls.
+    private static final int POLLS_BEFORE_WARNING = 15;
+
     final CompletableFuture<Void> end = new CompletableFuture<>();
     final Member member;
     private final Timer timer;
     private int polls;
+    private int delayedPolls;
     private String obstacle = "";
 
     StreamPoll(Member member, Timer timer) {
@@ -55,9 +59,13 @@ abstract class StreamPoll implements ResponseHandler {
     }
 
     final void again(String why) {
+        delayedPolls = why.isEmpty() ? 0 : delayedPolls + 1;
+        if (delayedPolls == POLLS_BEFORE_WARNING) {
+            LOG.warn("Streaming to {} is still delayed: {}", member, why);
+        }
         if (!why.equals(obstacle)) {
             if (obstacle.isEmpty()) {
-                LOG.warn("Streaming to {} is delayed: {}", member, why);
+                LOG.info("Streaming to {} is delayed: {}", member, why);
             }
             obstacle = why;
             obstacleChanged(why);

@@ -22,6 +22,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,6 +49,7 @@ public final class TopologyChangeDriver {
 
     private final ClusterMetadata cluster;
     private final EpochFence fence;
+    private final Predicate<ClusterNode> isUp;
     private final Timer timer;
     private final MonotonicClock nanoTime;
     private final RequestTimeouts timeouts;
@@ -55,12 +57,12 @@ public final class TopologyChangeDriver {
     /// @param timeouts of requests, after which none is under way any more
     public TopologyChangeDriver(
             ClusterMetadata cluster,
-            EpochFence fence,
-            Timer timer,
+            EpochFence fence, Predicate<ClusterNode> isUp, Timer timer,
             MonotonicClock nanoTime,
             RequestTimeouts timeouts) {
         this.cluster = cluster;
         this.fence = fence;
+        this.isUp = isUp;
         this.timer = timer;
         this.nanoTime = nanoTime;
         this.timeouts = timeouts;
@@ -71,7 +73,7 @@ public final class TopologyChangeDriver {
     public Outcome take(StagedChange change, Mover mover, long patienceNanos) throws IOException {
         ClusterState state = cluster.state();
         long deadline = nanoTime.getAsLong() + patienceNanos;
-        String waitsFor = "";
+        WaitLog waits = new WaitLog(LOG, nanoTime, isUp);
         while (true) {
             StagedChange.Step step;
             try {
@@ -105,10 +107,7 @@ public final class TopologyChangeDriver {
                     }
                 }
                 case StagedChange.Wait(String why) -> {
-                    if (!why.equals(waitsFor)) {
-                        LOG.warn("{}", why);
-                        waitsFor = why;
-                    }
+                    waits.waiting(why, state);
                     state = later(state);
                 }
                 case StagedChange.Settle(ClusterState now) -> {

@@ -42,7 +42,7 @@ final class TopologyChangeDriverTest {
         TopologyChangeDriver steps =
                 new TopologyChangeDriver(
                         new Log(),
-                        new EpochFence(() -> state.epoch()),
+                        new EpochFence(() -> state.epoch()), _ -> true,
                         (_, action) -> action.run(),
                         () -> nowNanos,
                         RequestTimeouts.DEFAULT);

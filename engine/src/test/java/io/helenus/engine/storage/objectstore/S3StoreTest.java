@@ -12,6 +12,8 @@ import io.helenus.engine.backup.objects.SSTableUploader;
 import io.helenus.engine.backup.objects.StoredObject;
 import io.helenus.engine.backup.objects.TransferListener;
 import io.helenus.engine.storage.encryption.EncryptedBytes;
+import io.helenus.engine.storage.encryption.EncryptionOptions;
+import io.helenus.engine.storage.encryption.Keyring;
 import io.helenus.engine.storage.files.NioStorageFiles;
 import io.helenus.testing.S3Server;
 import java.io.ByteArrayInputStream;
@@ -303,10 +305,11 @@ final class S3StoreTest extends ObjectStoreContract {
                     + "<Mode>COMPLIANCE</Mode><Days>1</Days></DefaultRetention></Rule></ObjectLockConfiguration>";
             var _ = call(location, bucket.withQuery(Map.of("object-lock", "")).withBody(rule.getBytes(StandardCharsets.UTF_8)));
         }
+        EncryptedBytes plain = new EncryptedBytes(Keyring.load(EncryptionOptions.OFF, ""), new Random(1));
         TimelineId timeline = new TimelineId(new UUID(0, 1), new UUID(0, 2), new UUID(0, 3));
         try (ObjectStore versioned = open(location, S3Server.CREDENTIALS, RETRIES)) {
-            ArchiveStore writer = new ArchiveStore(versioned, EncryptedBytes.NONE);
-            ArchiveStore reader = new ArchiveStore(versioned, EncryptedBytes.NONE);
+            ArchiveStore writer = new ArchiveStore(versioned, plain);
+            ArchiveStore reader = new ArchiveStore(versioned, plain);
             for (int round = 0; round < rounds; round++) {
                 Head head = new Head(round, round, 1);
                 writer.put(timeline, head, mayRotate);
