@@ -216,7 +216,8 @@ final class Preparer implements LogAgent {
         more |= retire(null, RELEASED_BYTES_PER_STEP);
         long live = log().liveBytes();
         // In the middle of a release, the live bytes include segments that are about to go.
-        long shrinkNanos = pool.shrink(nowNanos, more ? Long.MAX_VALUE : space.pooledSegmentsMax(live));
+        long shrinkNanos =
+                pool.shrink(nowNanos, more ? Long.MAX_VALUE : space.pooledSegmentsMax(live));
         space.publish(live, pool.size());
         tellOverCapacity(live);
         tellWaiters();
@@ -508,7 +509,9 @@ final class Preparer implements LogAgent {
     private void tellOverCapacity(long total) {
         Segment active = log().active();
         long max = space.liveBytesMax();
-        if (active == null || total <= max || (active.id == capacityToldForId && max >= capacityTold)) {
+        if (active == null
+                || total <= max
+                || (active.id == capacityToldForId && max >= capacityTold)) {
             return;
         }
         capacityToldForId = active.id; // again when the next segment begins

@@ -39,7 +39,8 @@ final class SegmentPoolTest {
     }
 
     @Test
-    void releasesItsFilesWhenSpaceIsShortAlthoughTheLogGrowsFast(@TempDir Path directory) throws IOException {
+    void releasesItsFilesWhenSpaceIsShortAlthoughTheLogGrowsFast(@TempDir Path directory)
+            throws IOException {
         SegmentPool pool = new SegmentPool(new NioLogFiles(), 256 << 20, 2);
         assertThat(pool.take(0)).isNull();
         assertThat(pool.take(0)).isNull();

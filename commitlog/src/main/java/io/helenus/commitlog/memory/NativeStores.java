@@ -66,7 +66,8 @@ final class NativeStores {
     /// @param address of the file's mapping
     /// @return null except on Linux with `--enable-native-access`, and on a copy-on-write file system
     static @Nullable NativeStores open(Path path, long address) throws IOException {
-        if (!SegmentMemory.FORCE_COVERS_MAPPINGS || !NativeStores.class.getModule().isNativeAccessEnabled()) {
+        if (!SegmentMemory.FORCE_COVERS_MAPPINGS
+                || !NativeStores.class.getModule().isNativeAccessEnabled()) {
             return null;
         }
         String type;
@@ -75,7 +76,9 @@ final class NativeStores {
         } catch (IOException _) {
             return null; // its mount is not listed, as in a chroot
         }
-        return COPY_ON_WRITE.contains(type) ? null : new NativeStores(path, address, REFLINKING.contains(type));
+        return COPY_ON_WRITE.contains(type)
+                ? null
+                : new NativeStores(path, address, REFLINKING.contains(type));
     }
 
     /// The record's first store to the mapping reads the byte before `end` through the file. That turns a
@@ -103,7 +106,8 @@ final class NativeStores {
         int first = at & -SegmentFormat.PAGE_BYTES;
         int last = (at + length - 1) & -SegmentFormat.PAGE_BYTES;
         if (first != writablePage || last != writablePage) {
-            writablePage = MemoryCalls.makeWritable(address + first, at + length - first) ? last : -1;
+            writablePage =
+                    MemoryCalls.makeWritable(address + first, at + length - first) ? last : -1;
         }
         return writablePage >= 0;
     }

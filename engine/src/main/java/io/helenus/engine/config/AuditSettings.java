@@ -49,7 +49,13 @@ final class AuditSettings {
         rollCycle = add("roll_cycle", rollCycles(), defaults.rollCycle());
         block = add("block", ValueKind.booleans(), defaults.block());
         queueWeight = add("max_queue_weight", bytes(), defaults.queueBytesMax());
-        logSize = Setting.derived(SECTION + "max_log_size", bytes(), values -> values.shareOfVolume(directory, 8, 1 << 20, defaults.logBytesMax()));
+        logSize =
+                Setting.derived(
+                        SECTION + "max_log_size",
+                        bytes(),
+                        values ->
+                                values.shareOfVolume(
+                                        directory, 8, 1 << 20, defaults.logBytesMax()));
     }
 
     private <T> Selection<T> selection(

@@ -28,9 +28,12 @@ final class BackupSettings {
     final Setting<Long> throughput =
             Setting.of("backup_throughput", ValueKind.rates(0, 1_000_000 * MIB, KIB), 64 * MIB);
     final Setting<Long> coldCacheSize =
-            Setting.derived("cold_storage_cache_size",
+            Setting.derived(
+                    "cold_storage_cache_size",
                     ValueKind.sizes(4 * MIB, 262_144 * MIB, 1),
-                    values -> values.shareOfVolume(Setting.DATA_FILE_DIRECTORIES, 16, 4 * MIB, 1_024 * MIB));
+                    values ->
+                            values.shareOfVolume(
+                                    Setting.DATA_FILE_DIRECTORIES, 16, 4 * MIB, 1_024 * MIB));
 
     private final Setting<Duration> archiveRetention =
             Setting.of(
@@ -48,7 +51,12 @@ final class BackupSettings {
                     ValueKind.durations(Duration.ofMillis(100), Duration.ofHours(1)),
                     Duration.ofSeconds(15));
     private final Setting<Long> archiveBacklog =
-            Setting.derived("archive_max_backlog", ValueKind.sizes(MIB, 16_777_216 * MIB, 1), values -> values.shareOfVolume(Setting.DATA_FILE_DIRECTORIES, 4, 64 * MIB, 8_192 * MIB));
+            Setting.derived(
+                    "archive_max_backlog",
+                    ValueKind.sizes(MIB, 16_777_216 * MIB, 1),
+                    values ->
+                            values.shareOfVolume(
+                                    Setting.DATA_FILE_DIRECTORIES, 4, 64 * MIB, 8_192 * MIB));
 
     ArchiveOptions archive(SettingValues values) {
         return new ArchiveOptions(

@@ -10,13 +10,11 @@ import java.util.function.ToLongFunction;
 /// @param processors that this process may use
 /// @param home the user's directory
 /// @param volumeBytes the size of the file system that has a directory, or will have it
-public record Machine(long heapBytesMax, int processors, Path home, ToLongFunction<Path> volumeBytes) {
-    private static final ToLongFunction<Path> UNLIMITED = _ -> Long.MAX_VALUE;
-    private static final ToLongFunction<Path> MEASURED = Machine::measureVolume;
-
+public record Machine(
+        long heapBytesMax, int processors, Path home, ToLongFunction<Path> volumeBytes) {
     /// A machine whose disks limit no default.
     public Machine(long heapBytesMax, int processors, Path home) {
-        this(heapBytesMax, processors, home, UNLIMITED);
+        this(heapBytesMax, processors, home, _ -> Long.MAX_VALUE);
     }
 
     public Machine {
@@ -33,7 +31,8 @@ public record Machine(long heapBytesMax, int processors, Path home, ToLongFuncti
         return new Machine(
                 runtime.maxMemory(),
                 runtime.availableProcessors(),
-                Path.of(System.getProperty("user.home")), MEASURED);
+                Path.of(System.getProperty("user.home")),
+                Machine::measureVolume);
     }
 
     private static long measureVolume(Path directory) {

@@ -98,8 +98,15 @@ public final class Setting<T> {
     public static final Setting<Long> COMMITLOG_SEGMENT_SIZE =
             of("commitlog_segment_size", sizes(MIB, GIB, 4 * KIB), 32 * MIB);
     public static final Setting<Long> COMMITLOG_TOTAL_SPACE =
-            derived("commitlog_total_space", sizes(4 * MIB, 64 * TIB, 1),
- values -> values.shareOfVolume(COMMITLOG_DIRECTORY, 8, Math.max(4 * MIB, 2 * values.get(COMMITLOG_SEGMENT_SIZE)), 8 * GIB));
+            derived(
+                    "commitlog_total_space",
+                    sizes(4 * MIB, 64 * TIB, 1),
+                    values ->
+                            values.shareOfVolume(
+                                    COMMITLOG_DIRECTORY,
+                                    8,
+                                    Math.max(4 * MIB, 2 * values.get(COMMITLOG_SEGMENT_SIZE)),
+                                    8 * GIB));
     public static final Setting<SegmentKind> COMMITLOG_ACCESS =
             of("commitlog_access", constants(SegmentKind.class), SegmentKind.MAPPED);
     public static final Setting<Boolean> COMMITLOG_IGNORE_REPLAY_ERRORS =
@@ -314,7 +321,10 @@ public final class Setting<T> {
     public static final Setting<Long> MAX_HINTS_SIZE_PER_HOST =
             of("max_hints_size_per_host", sizes(0, 64 * TIB, 1), 0L);
     public static final Setting<Long> HINTS_TOTAL_SPACE =
-            derived("hints_total_space", sizes(MIB, 64 * TIB, 1), values -> values.shareOfVolume(HINTS_DIRECTORY, 8, 16 * MIB, TIB));
+            derived(
+                    "hints_total_space",
+                    sizes(MIB, 64 * TIB, 1),
+                    values -> values.shareOfVolume(HINTS_DIRECTORY, 8, 16 * MIB, TIB));
     public static final Setting<Boolean> AUTO_HINTS_CLEANUP_ENABLED =
             of("auto_hints_cleanup_enabled", booleans(), false);
     public static final Setting<HintsCompression> HINTS_COMPRESSION =

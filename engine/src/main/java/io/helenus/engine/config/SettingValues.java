@@ -23,7 +23,8 @@ final class SettingValues {
 
     /// A default size in whole MiB: a fraction of the volume of a directory, within bounds. A volume is measured once.
     long shareOfVolume(Setting<Path> directory, int divisor, long bytesMin, long bytesMax) {
-        long volume = volumeBytes.computeIfAbsent(get(directory), machine.volumeBytes()::applyAsLong);
+        long volume =
+                volumeBytes.computeIfAbsent(get(directory), machine.volumeBytes()::applyAsLong);
         return Math.clamp((volume / divisor) >> 20 << 20, bytesMin, bytesMax);
     }
 

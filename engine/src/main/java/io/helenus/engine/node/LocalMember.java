@@ -69,8 +69,11 @@ final class LocalMember {
     }
 
     /// Records each start until the node has founded or found its cluster.
-    void recordFirstStart(MetadataFiles files, MetadataHistory history, long nowMicros) throws IOException {
-        if (history.agreed().isEmpty() && identity.tokens().isEmpty() && options.settings().storagePort() != 0) {
+    void recordFirstStart(MetadataFiles files, MetadataHistory history, long nowMicros)
+            throws IOException {
+        if (history.agreed().isEmpty()
+                && identity.tokens().isEmpty()
+                && options.settings().storagePort() != 0) {
             FirstStart.record(files, self(), nowMicros);
         }
     }

@@ -145,7 +145,11 @@ public final class Node implements AutoCloseable {
         NodeCatalog catalog = opened.schema().newCatalog(stored.engine(), replicas);
         peers = services.add(REQUESTS, new NodePeers(opened, parts, ports));
         DiskMeter disk =
-                DiskMonitor.newMeter(options, stored.engine(), opened.compacting().compactions(), stored.budget());
+                DiskMonitor.newMeter(
+                        options,
+                        stored.engine(),
+                        opened.compacting().compactions(),
+                        stored.budget());
         var replication =
                 new NodeReplication(
                         opened, ports.loops(), peers, replicas, catalog, hints, disk.measure());

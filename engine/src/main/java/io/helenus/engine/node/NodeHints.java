@@ -102,7 +102,11 @@ final class NodeHints implements GossipListener, HintSink, NodeService {
                                 opened.timing(),
                                 opened.stored().engine().blockMemory()::tryReserveHint),
                         new Members(cluster));
-        HintSpace space = new HintSpace(hints, new Members(cluster), options.settings().get(Setting.HINTS_TOTAL_SPACE));
+        HintSpace space =
+                new HintSpace(
+                        hints,
+                        new Members(cluster),
+                        options.settings().get(Setting.HINTS_TOTAL_SPACE));
         opened.stored().budget().add(directory, space::bytes, space::limit);
         NodeHints made =
                 new NodeHints(owner, hints, cluster, wallMicros, options.commitLog().syncMode());

@@ -242,7 +242,9 @@ final class NodeInternode implements Internode, AutoCloseable {
         made.addListener(peers);
         claims =
                 new AddressClaims(
-                        messenger, FirstStart.read(metadata.in(directory)), timing.wallMicros(),
+                        messenger,
+                        FirstStart.read(metadata.in(directory)),
+                        timing.wallMicros(),
                         agreed.service()::current,
                         address -> seeds.latest().addresses().contains(address),
                         peers::isUp,
@@ -391,7 +393,8 @@ final class NodeInternode implements Internode, AutoCloseable {
                                 new SeedDiscovery.Environment(
                                         service,
                                         seeds,
-                                        this::contacts, FirstStart.read(metadata.in(directory)),
+                                        this::contacts,
+                                        FirstStart.read(metadata.in(directory)),
                                         transport()::lastFailure,
                                         timer,
                                         timing.nanoTime()),

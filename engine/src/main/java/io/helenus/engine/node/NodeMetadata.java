@@ -139,7 +139,12 @@ final class NodeMetadata implements LocalMetadata, AutoCloseable {
         announcer = new AddressAnnouncer(service, member::joining, this.tasks, servingStop::stop);
         steps =
                 new TopologyChangeDriver(
-                        service, service.fence, service::isUp, timer, nanoTime, options.cluster().timeouts());
+                        service,
+                        service.fence,
+                        service::isUp,
+                        timer,
+                        nanoTime,
+                        options.cluster().timeouts());
         membership =
                 new Membership(
                         service,

@@ -86,13 +86,18 @@ final class NodeStorage {
         this.timing = timing;
         this.threads = threads;
         this.parts = parts;
-        budget = new DiskBudget(environment.files().storage(), options.dataDirectory(), options.settings().freeSpaceMin());
+        budget =
+                new DiskBudget(
+                        environment.files().storage(),
+                        options.dataDirectory(),
+                        options.settings().freeSpaceMin());
         guard =
                 new FailureGuard(
                         options.settings(),
                         options.death(),
                         List.of(options.dataDirectory(), options.commitLog().directory()),
-                        NioStorageFiles::usable, budget,
+                        NioStorageFiles::usable,
+                        budget,
                         threads.storage());
         events = new StorageLog(guard, timing.nanoTime());
         NodeFiles files = environment.files();
@@ -235,7 +240,8 @@ final class NodeStorage {
         if (cold != null) {
             budget.addReleasable(data, cold.cache()::bytes, cold.cache()::limit);
         }
-        budget.addReleasable(log.options().directory(), log.space()::releasableBytes, log.space()::limit);
+        budget.addReleasable(
+                log.options().directory(), log.space()::releasableBytes, log.space()::limit);
         if (archive != null) {
             budget.add(data, archive.archiver()::backlogBytes, archive.archiver()::limitBacklog);
         }

@@ -48,8 +48,16 @@ class SettingsTest {
     @ParameterizedTest
     @CsvSource({"256, 64, 32, 16", "1536, 192, 192, 96", "131072, 8192, 16384, 1024"})
     void diskLimitsFollowTheVolumeOfTheirDirectory(long volume, long log, long hints, long cache) {
-        Machine machine = new Machine(1L << 30, 2, Path.of("/home/ada"), path -> (path.startsWith("/audit") ? 80 : volume) * MIB);
-        Settings settings = Settings.builder(machine).set("audit_logging_options.audit_logs_dir", "/audit").build();
+        Machine machine =
+                new Machine(
+                        1L << 30,
+                        2,
+                        Path.of("/home/ada"),
+                        path -> (path.startsWith("/audit") ? 80 : volume) * MIB);
+        Settings settings =
+                Settings.builder(machine)
+                        .set("audit_logging_options.audit_logs_dir", "/audit")
+                        .build();
 
         assertThat(settings.commitLog().totalBytesMax()).isEqualTo(log * MIB);
         assertThat(settings.get(Setting.HINTS_TOTAL_SPACE)).isEqualTo(hints * MIB);

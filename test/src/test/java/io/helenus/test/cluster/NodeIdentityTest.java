@@ -253,7 +253,12 @@ final class NodeIdentityTest {
         wiped.execute("CREATE TABLE ks.t (k int PRIMARY KEY)");
         start("b", 2, 1);
         start("c", 3, 1);
-        log.await("ERROR", "stops serving", "founded a second cluster", "Keep a copy", "removenode " + lost);
+        log.await(
+                "ERROR",
+                "stops serving",
+                "founded a second cluster",
+                "Keep a copy",
+                "removenode " + lost);
         assertThatThrownBy(() -> wiped.count("ks.t", ConsistencyLevel.ONE))
                 .hasMessageContaining("This node has stopped serving");
         Waiting.until("the CQL port closed", () -> wiped.servesClients() ? "it is open" : null);
@@ -316,7 +321,8 @@ final class NodeIdentityTest {
     /// The other cluster is at 1 and 2, and has 1 as its seed. The stranger begins at one address and restarts at another.
     @ParameterizedTest
     @CsvSource({"3, 2, 2", "3, 1, 1", "2, 2, 2", "1, 1, 1", "1, 2, 1"})
-    void anUnrelatedClusterDoesNotStopANodeAtAReusedAddress(int first, int reused, int seed) throws Exception {
+    void anUnrelatedClusterDoesNotStopANodeAtAReusedAddress(int first, int reused, int seed)
+            throws Exception {
         if (first < 3) {
             createStranger(first);
         }

@@ -133,7 +133,7 @@ final class Recorder implements UnloggedChanges {
 
     boolean mayRotateHead() {
         ClusterState known = state;
-        return known != null && known.featureLevel() > FeatureLevel.SEVEN;
+        return known != null && known.featureLevel() >= FeatureLevel.EIGHT;
     }
 
     boolean isMember(UUID host) {

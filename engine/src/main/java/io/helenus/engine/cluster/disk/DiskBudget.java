@@ -92,11 +92,13 @@ public final class DiskBudget {
                 releasable += held;
             }
         }
-        return usableBytes + Math.min(Math.min(releasable, usableBytes), Long.MAX_VALUE - usableBytes);
+        return usableBytes
+                + Math.min(Math.min(releasable, usableBytes), Long.MAX_VALUE - usableBytes);
     }
 
     private boolean isSameVolume(Path one, Path other) {
-        return volumes.computeIfAbsent(one, this::findVolume).equals(volumes.computeIfAbsent(other, this::findVolume));
+        return volumes.computeIfAbsent(one, this::findVolume)
+                .equals(volumes.computeIfAbsent(other, this::findVolume));
     }
 
     private Object findVolume(Path directory) {

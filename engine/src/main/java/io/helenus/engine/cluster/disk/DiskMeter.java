@@ -29,7 +29,9 @@ public final class DiskMeter {
     public DiskMeter(
             StorageEngine storage,
             Compactions compactions,
-            Path directory, DiskBudget budget, long maxBytes,
+            Path directory,
+            DiskBudget budget,
+            long maxBytes,
             boolean isProtected) {
         this.storage = storage;
         this.compactions = compactions;

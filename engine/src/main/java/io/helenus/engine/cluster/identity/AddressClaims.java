@@ -34,12 +34,24 @@ public final class AddressClaims implements GossipListener {
     /// @param nodes of the sender's cluster; 0 from a release that does not send it
     /// @param isSeed whether this node is one of the sender's seeds
     /// @param firstStartMicros of the sender; 0 if it is unknown
-    private record Claim(UUID clusterId, UUID hostId, int nodes, int liveNodes, boolean isSeed, long firstStartMicros) {
+    private record Claim(
+            UUID clusterId,
+            UUID hostId,
+            int nodes,
+            int liveNodes,
+            boolean isSeed,
+            long firstStartMicros) {
         static Claim read(ByteBuffer in) {
             UUID clusterId = new UUID(in.getLong(), in.getLong());
             UUID hostId = new UUID(in.getLong(), in.getLong());
             return in.hasRemaining()
-                    ? new Claim(clusterId, hostId, in.getInt(), in.getInt(), in.get() != 0, in.hasRemaining() ? in.getLong() : 0)
+                    ? new Claim(
+                            clusterId,
+                            hostId,
+                            in.getInt(),
+                            in.getInt(),
+                            in.get() != 0,
+                            in.hasRemaining() ? in.getLong() : 0)
                     : new Claim(clusterId, hostId, 0, 0, false, 0);
         }
 
@@ -61,7 +73,10 @@ public final class AddressClaims implements GossipListener {
     /// @param isSeed whether an address is among this node's configured seeds
     /// @param stopServing takes this node out of service, with the reason
     public AddressClaims(
-            Messenger messenger, FirstStart firstStart, WallClock wallMicros, Supplier<@Nullable ClusterState> state,
+            Messenger messenger,
+            FirstStart firstStart,
+            WallClock wallMicros,
+            Supplier<@Nullable ClusterState> state,
             Predicate<Endpoint> isSeed,
             Predicate<Endpoint> isUp,
             Consumer<String> stopServing) {
@@ -151,8 +166,8 @@ public final class AddressClaims implements GossipListener {
         stopServing.accept(
                 ("%s, so this node has founded a second cluster, probably after losing its data"
                                 + " directory. Keep a copy of this directory: no other cluster has its writes."
- + " Run 'helenus node removenode %s' in the other cluster, then start this node with an empty directory and one of that"
- + " cluster's nodes as its seed. If the clusters are unrelated, remove each from the other's seeds instead")
+                                + " Run 'helenus node removenode %s' in the other cluster, then start this node with an empty directory and one of that"
+                                + " cluster's nodes as its seed. If the clusters are unrelated, remove each from the other's seeds instead")
                         .formatted(finding, claim.isOfAddress() ? claim.hostId() : "OLD_HOST_ID"));
     }
 
@@ -160,7 +175,10 @@ public final class AddressClaims implements GossipListener {
         int nodes = own.nodes().size();
         // Names have defaults and addresses are reused, but an operator has chosen the seeds.
         boolean isRelated = claim.isSeed() || isSeed.test(from);
-        if (!isRelated || own.node(from) != null || !firstStart.mayFollowDiskLoss(messenger.self(), claim.firstStartMicros(), wallMicros.getAsLong())) {
+        if (!isRelated
+                || own.node(from) != null
+                || !firstStart.mayFollowDiskLoss(
+                        messenger.self(), claim.firstStartMicros(), wallMicros.getAsLong())) {
             return false;
         }
         if (!claim.isOfAddress()) {

@@ -5,7 +5,6 @@ import io.helenus.gossip.Endpoint;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /// Where and when a node began with an empty data directory. It distinguishes a seed that has lost its disk from a node of an
 /// unrelated cluster that has been given the same address.
@@ -21,15 +20,19 @@ public record FirstStart(String address, long micros) {
     /// A cluster that has been down for longer is more likely retired than about to return.
     private static final long RECENT_MICROS = TimeUnit.DAYS.toMicros(7);
 
-    public static void record(MetadataFiles files, Endpoint self, long nowMicros) throws IOException {
+    public static void record(MetadataFiles files, Endpoint self, long nowMicros)
+            throws IOException {
         files.replace(FILE, ("1 " + self + " " + nowMicros).getBytes(StandardCharsets.UTF_8));
     }
 
     public static FirstStart read(MetadataFiles files) {
         try {
-            String text = files.exists(FILE) ? new String(files.read(FILE), StandardCharsets.UTF_8) : "";
+            String text =
+                    files.exists(FILE) ? new String(files.read(FILE), StandardCharsets.UTF_8) : "";
             String[] fields = text.split(" ", -1);
-            return fields.length == 3 && fields[0].equals("1") ? new FirstStart(fields[1], Long.parseLong(fields[2])) : UNKNOWN;
+            return fields.length == 3 && fields[0].equals("1")
+                    ? new FirstStart(fields[1], Long.parseLong(fields[2]))
+                    : UNKNOWN;
         } catch (IOException | NumberFormatException _) {
             return UNKNOWN;
         }

@@ -154,8 +154,10 @@ final class AutoRepair {
         RepairProgress result = run(service.newJob(plan));
         boolean isRepeated = schedule.hasFailed(table); // any restart of a replica can fail it once
         schedule.ended(table, result.state() != State.COMPLETED);
-        if (result.state() == State.FAILED && mayWarn((isRepeated ? "failed again " : "failed ") + table)) {
-            LOG.atLevel(isRepeated ? Level.WARN : Level.INFO).log("Automatic repair failed and will be retried: {}", result.message());
+        if (result.state() == State.FAILED
+                && mayWarn((isRepeated ? "failed again " : "failed ") + table)) {
+            LOG.atLevel(isRepeated ? Level.WARN : Level.INFO)
+                    .log("Automatic repair failed and will be retried: {}", result.message());
         }
         return Next.after(0);
     }

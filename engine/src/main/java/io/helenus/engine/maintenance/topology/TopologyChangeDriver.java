@@ -57,7 +57,9 @@ public final class TopologyChangeDriver {
     /// @param timeouts of requests, after which none is under way any more
     public TopologyChangeDriver(
             ClusterMetadata cluster,
-            EpochFence fence, Predicate<ClusterNode> isUp, Timer timer,
+            EpochFence fence,
+            Predicate<ClusterNode> isUp,
+            Timer timer,
             MonotonicClock nanoTime,
             RequestTimeouts timeouts) {
         this.cluster = cluster;

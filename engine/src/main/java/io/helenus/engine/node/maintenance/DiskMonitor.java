@@ -41,12 +41,16 @@ public final class DiskMonitor implements NodeService {
     }
 
     public static DiskMeter newMeter(
-            NodeOptions options, StorageEngine storage, Compactions compactions, DiskBudget budget) {
+            NodeOptions options,
+            StorageEngine storage,
+            Compactions compactions,
+            DiskBudget budget) {
         Settings settings = options.settings();
         return new DiskMeter(
                 storage,
                 compactions,
-                options.dataDirectory(), budget,
+                options.dataDirectory(),
+                budget,
                 GuardrailSettings.parse(settings.texts()).maxDiskBytes(),
                 settings.get(Setting.DISK_PROTECTION_ENABLED));
     }

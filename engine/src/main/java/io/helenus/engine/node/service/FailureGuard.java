@@ -60,7 +60,9 @@ public final class FailureGuard {
             Settings settings,
             Runnable death,
             List<Path> directories,
-            FreeSpace room, DiskBudget budget, Executor executor) {
+            FreeSpace room,
+            DiskBudget budget,
+            Executor executor) {
         diskPolicy = settings.get(Setting.DISK_FAILURE_POLICY);
         commitPolicy = settings.get(Setting.COMMIT_FAILURE_POLICY);
         freeBytesMin = settings.freeSpaceMin();

@@ -32,12 +32,14 @@ final class S3Failure extends IOException {
                     "InvalidTokenId",
                     "TokenRefreshRequired");
     private static final Pattern RETENTION =
-            Pattern.compile("(?i)Access ?Denied|Forbidden|NotAllowed|Object ?Lock|Retention|Immutable|WORM|(Active|Legal) ?Hold");
+            Pattern.compile(
+                    "(?i)Access ?Denied|Forbidden|NotAllowed|Object ?Lock|Retention|Immutable|WORM|(Active|Legal) ?Hold");
 
     /// Statuses with which services protect an object, whatever their code. A 403 can also mean wrong credentials.
     private static final Set<Integer> PROTECTING_STATUSES = Set.of(405, 409, 412, 423, 451);
 
-    private static final Pattern UNSUPPORTED = Pattern.compile("(?i)NotImplemented|NotSupported|Unsupported");
+    private static final Pattern UNSUPPORTED =
+            Pattern.compile("(?i)NotImplemented|NotSupported|Unsupported");
 
     private final int status;
     private final String code;
@@ -103,7 +105,8 @@ final class S3Failure extends IOException {
     }
 
     boolean isTransient() {
-        return (TRANSIENT_STATUSES.contains(status) || TRANSIENT_CODES.contains(code)) && !isUnsupported();
+        return (TRANSIENT_STATUSES.contains(status) || TRANSIENT_CODES.contains(code))
+                && !isUnsupported();
     }
 
     /// Whether the service says that it lacks a feature, which some do with the status of another error.
@@ -126,6 +129,9 @@ final class S3Failure extends IOException {
 
     /// Whether a policy or a retention period forbids a deletion. Services have different codes for that.
     boolean forbidsDeletion() {
-        return !isTransient() && (PROTECTING_STATUSES.contains(status) || isUnsupported() || RETENTION.matcher(String.valueOf(getMessage())).find());
+        return !isTransient()
+                && (PROTECTING_STATUSES.contains(status)
+                        || isUnsupported()
+                        || RETENTION.matcher(String.valueOf(getMessage())).find());
     }
 }

@@ -127,7 +127,8 @@ final class S3ObjectLock {
                             response -> parseRule(response, now));
         } catch (ObjectStoreException e) {
             // Services and buckets without Object Lock respond with various errors.
-            if (S3Failure.refusal(e).status() == FORBIDDEN && !hasLoggedUnknownRule.getAndSet(true)) {
+            if (S3Failure.refusal(e).status() == FORBIDDEN
+                    && !hasLoggedUnknownRule.getAndSet(true)) {
                 LOG.warn(
                         "{}. If the bucket has Object Lock, allow s3:GetBucketObjectLockConfiguration so that reused SSTables stay locked",
                         e.getMessage());
@@ -169,6 +170,4 @@ final class S3ObjectLock {
             throw new IOException("the response has an invalid number of " + name, e);
         }
     }
-
-    
 }

@@ -291,13 +291,19 @@ public final class S3Store implements ObjectStore {
             }
             if (!text(page, "IsTruncated").equals("true")) {
                 return Map.of();
-            } else if (page.childrenWithName("Marker").isEmpty() || !page.childrenWithName("NextContinuationToken").isEmpty()) {
+            } else if (page.childrenWithName("Marker").isEmpty()
+                    || !page.childrenWithName("NextContinuationToken").isEmpty()) {
                 return Map.of("continuation-token", text(page, "NextContinuationToken"));
             }
             // The first version of ListObjects, with which some services respond to the second.
             List<XmlElement> contents = page.childrenWithName("Contents");
-            boolean hasMarker = contents.isEmpty() || page.childrenWithName("NextMarker").stream().anyMatch(each -> !each.content().isEmpty());
-            return Map.of("marker", hasMarker ? text(page, "NextMarker") : text(contents.getLast(), "Key"));
+            boolean hasMarker =
+                    contents.isEmpty()
+                            || page.childrenWithName("NextMarker").stream()
+                                    .anyMatch(each -> !each.content().isEmpty());
+            return Map.of(
+                    "marker",
+                    hasMarker ? text(page, "NextMarker") : text(contents.getLast(), "Key"));
         }
     }
 
@@ -317,7 +323,8 @@ public final class S3Store implements ObjectStore {
         return listing;
     }
 
-    private Listing listing(String prefix, boolean oneLevel, Map<String, String> version) throws IOException {
+    private Listing listing(String prefix, boolean oneLevel, Map<String, String> version)
+            throws IOException {
         Map<String, String> query = new HashMap<>(version);
         query.put("prefix", bucket.prefix() + ObjectKeys.checkedPrefix(prefix));
         if (oneLevel) {

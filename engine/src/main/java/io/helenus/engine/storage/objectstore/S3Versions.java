@@ -52,7 +52,9 @@ final class S3Versions {
             return true;
         } catch (ObjectStoreException e) {
             if (retryAt.equals(Instant.MIN)) {
-                LOG.info("The bucket keeps superseded versions, so give it a lifecycle rule that expires them: {}", e.getMessage());
+                LOG.info(
+                        "The bucket keeps superseded versions, so give it a lifecycle rule that expires them: {}",
+                        e.getMessage());
             }
             retryAt = clock.instant().plus(RETRY);
             return false;
@@ -74,7 +76,12 @@ final class S3Versions {
             isProbed = true;
         } finally {
             if (!isProbed) {
-                var _ = client.call("delete", key, request(HttpMethod.DELETE, key), response -> response);
+                var _ =
+                        client.call(
+                                "delete",
+                                key,
+                                request(HttpMethod.DELETE, key),
+                                response -> response);
             }
         }
     }
@@ -85,8 +92,16 @@ final class S3Versions {
 
     /// @return the version id in the response
     private String send(String verb, String key, S3Request request) throws ObjectStoreException {
-        return client.call(verb, key, request, response ->
-                S3Store.successful(response).headers().firstValue("x-amz-version-id").filter(id -> !id.isEmpty()).orElse(NONE));
+        return client.call(
+                verb,
+                key,
+                request,
+                response ->
+                        S3Store.successful(response)
+                                .headers()
+                                .firstValue("x-amz-version-id")
+                                .filter(id -> !id.isEmpty())
+                                .orElse(NONE));
     }
 
     private S3Request deletion(String key, String version) {

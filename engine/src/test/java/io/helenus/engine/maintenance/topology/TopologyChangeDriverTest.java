@@ -42,7 +42,8 @@ final class TopologyChangeDriverTest {
         TopologyChangeDriver steps =
                 new TopologyChangeDriver(
                         new Log(),
-                        new EpochFence(() -> state.epoch()), _ -> true,
+                        new EpochFence(() -> state.epoch()),
+                        _ -> true,
                         (_, action) -> action.run(),
                         () -> nowNanos,
                         RequestTimeouts.DEFAULT);

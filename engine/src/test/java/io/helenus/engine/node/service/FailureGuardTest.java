@@ -41,7 +41,8 @@ class FailureGuardTest {
                         .build(),
                 () -> deaths++,
                 List.of(directory),
-                _ -> free.get(), new DiskBudget(new NioStorageFiles(), directory, 100 * MIB),
+                _ -> free.get(),
+                new DiskBudget(new NioStorageFiles(), directory, 100 * MIB),
                 Runnable::run);
     }
 

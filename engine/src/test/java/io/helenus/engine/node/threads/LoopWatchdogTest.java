@@ -92,7 +92,8 @@ class LoopWatchdogTest {
             assertThat(lines.poll(30, SECONDS)).contains("stalled for 50 ms");
 
             runTurn(loops, 1000);
-            assertThat(lines.poll(30, SECONDS)).contains("stalled for 1000 ms", "earlier stalls were not logged");
+            assertThat(lines.poll(30, SECONDS))
+                    .contains("stalled for 1000 ms", "earlier stalls were not logged");
         }
     }
 

@@ -85,8 +85,8 @@ final class ConditionalWritesTest {
         byte[] response = new byte[0];
         if (key.isEmpty()) {
             String query = exchange.getRequestURI().getQuery();
- status = query.contains("list-type") ? listV2Status : 200;
- response = pagesByMarker ? pageOfOne(query) : listing(query);
+            status = query.contains("list-type") ? listV2Status : 200;
+            response = pagesByMarker ? pageOfOne(query) : listing(query);
         } else if (method.equals("PUT")) {
             status =
                     exchange.getRequestHeaders().containsKey("If-None-Match")
@@ -94,10 +94,11 @@ final class ConditionalWritesTest {
                             : 200;
             if (status == 200) {
                 objects.put(key, new Stored(ByteBuffer.wrap(body), NOW));
- exchange.getResponseHeaders().set("x-amz-version-id", UUID.nameUUIDFromBytes(body).toString());
+                exchange.getResponseHeaders()
+                        .set("x-amz-version-id", UUID.nameUUIDFromBytes(body).toString());
             }
         } else if (method.equals("DELETE") && deletionStatus != 200) {
- status = deletionStatus;
+            status = deletionStatus;
         } else if (method.equals("DELETE")) {
             objects.remove(key);
         } else if (stored == null) {
@@ -110,9 +111,9 @@ final class ConditionalWritesTest {
             exchange.getResponseHeaders().set("Content-Length", String.valueOf(response.length));
         }
         if (status != 200 && status != 404) {
- response = "<Error><Code>%s</Code></Error>".formatted(code).getBytes(UTF_8);
-}
-boolean hasBody = response.length > 0 && !method.equals("HEAD");
+            response = "<Error><Code>%s</Code></Error>".formatted(code).getBytes(UTF_8);
+        }
+        boolean hasBody = response.length > 0 && !method.equals("HEAD");
         try (exchange) {
             exchange.sendResponseHeaders(status, hasBody ? response.length : -1);
             if (hasBody) {
@@ -122,9 +123,14 @@ boolean hasBody = response.length > 0 && !method.equals("HEAD");
     }
 
     private byte[] pageOfOne(String query) {
-        String key = objects.higherKey(query.contains("marker=") ? query.replaceFirst(".*marker=([^&]*).*", "$1") : "");
+        String key =
+                objects.higherKey(
+                        query.contains("marker=")
+                                ? query.replaceFirst(".*marker=([^&]*).*", "$1")
+                                : "");
         return "<ListBucketResult><Marker/><IsTruncated>%s</IsTruncated><Contents><Key>%s</Key><Size>1</Size><LastModified>%s</LastModified></Contents></ListBucketResult>"
-                .formatted(!objects.lastKey().equals(key), key, NOW).getBytes(UTF_8);
+                .formatted(!objects.lastKey().equals(key), key, NOW)
+                .getBytes(UTF_8);
     }
 
     private byte[] listing(String query) {
@@ -189,7 +195,14 @@ boolean hasBody = response.length > 0 && !method.equals("HEAD");
     }
 
     @ParameterizedTest
-    @CsvSource({"400, NotImplemented", "400, InvalidArgument", "403, AccessDenied", "405, MethodNotAllowed", "409, FileAlreadyExists", "500, NotImplemented"})
+    @CsvSource({
+        "400, NotImplemented",
+        "400, InvalidArgument",
+        "403, AccessDenied",
+        "405, MethodNotAllowed",
+        "409, FileAlreadyExists",
+        "500, NotImplemented"
+    })
     void anyRefusalOfTheConditionLeadsToClaims(int status, String refusal) throws IOException {
         conditionalStatus = status;
         code = refusal;

@@ -296,16 +296,23 @@ final class S3StoreTest extends ObjectStoreContract {
 
     @ParameterizedTest
     @CsvSource({"deleting, true, 10, 1", "locking, true, 250, 3", "held, false, 10, 10"})
-    void theVersionsOfAnArchiveHeadAreBounded(String name, boolean mayRotate, int rounds, int versions) throws Exception {
+    void theVersionsOfAnArchiveHeadAreBounded(
+            String name, boolean mayRotate, int rounds, int versions) throws Exception {
         String location = "s3://" + name + "?endpoint=" + server.endpoint();
         S3Request bucket = S3Request.of(HttpMethod.PUT, "");
         var _ = call(location, bucket.withHeader("x-amz-bucket-object-lock-enabled", "true"));
         if (!name.equals("deleting")) {
-            String rule = "<ObjectLockConfiguration><ObjectLockEnabled>Enabled</ObjectLockEnabled><Rule><DefaultRetention>"
-                    + "<Mode>COMPLIANCE</Mode><Days>1</Days></DefaultRetention></Rule></ObjectLockConfiguration>";
-            var _ = call(location, bucket.withQuery(Map.of("object-lock", "")).withBody(rule.getBytes(StandardCharsets.UTF_8)));
+            String rule =
+                    "<ObjectLockConfiguration><ObjectLockEnabled>Enabled</ObjectLockEnabled><Rule><DefaultRetention>"
+                            + "<Mode>COMPLIANCE</Mode><Days>1</Days></DefaultRetention></Rule></ObjectLockConfiguration>";
+            var _ =
+                    call(
+                            location,
+                            bucket.withQuery(Map.of("object-lock", ""))
+                                    .withBody(rule.getBytes(StandardCharsets.UTF_8)));
         }
-        EncryptedBytes plain = new EncryptedBytes(Keyring.load(EncryptionOptions.OFF, ""), new Random(1));
+        EncryptedBytes plain =
+                new EncryptedBytes(Keyring.load(EncryptionOptions.OFF, ""), new Random(1));
         TimelineId timeline = new TimelineId(new UUID(0, 1), new UUID(0, 2), new UUID(0, 3));
         try (ObjectStore versioned = open(location, S3Server.CREDENTIALS, RETRIES)) {
             ArchiveStore writer = new ArchiveStore(versioned, plain);
@@ -320,7 +327,8 @@ final class S3StoreTest extends ObjectStoreContract {
             }
             assertThat(versioned.list("")).hasSize(name.equals("locking") ? 2 : 1);
         }
-        String listed = call(location, S3Request.of(HttpMethod.GET, "").withQuery(Map.of("versions", "")));
+        String listed =
+                call(location, S3Request.of(HttpMethod.GET, "").withQuery(Map.of("versions", "")));
         assertThat(listed.split("/head</Key>", -1)).hasSize(versions + 1);
     }
 }

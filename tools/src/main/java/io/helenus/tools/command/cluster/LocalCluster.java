@@ -149,7 +149,7 @@ public final class LocalCluster {
         if (plan != null && !plan.samePlaces(found.nodes())) {
             throw new ClusterFailure(
                     ("%s holds a stopped cluster of %s from %s on: start that one again, choose another"
- + " directory with --data, or keep a copy of this one and delete it")
+                                    + " directory with --data, or keep a copy of this one and delete it")
                             .formatted(
                                     directory,
                                     found.plan().text(),

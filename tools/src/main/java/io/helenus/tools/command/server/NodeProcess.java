@@ -102,7 +102,8 @@ final class NodeProcess implements AutoCloseable {
         System.setProperty(LOG_DIRECTORY_PROPERTY, logs.toString());
         // With the ten compressed files, the log takes about a hundredth of a small volume.
         long fileBytes = Machine.ofProcess().volumeBytes().applyAsLong(logs) / 256;
-        System.setProperty(LOG_SIZE_PROPERTY, Long.toString(Math.clamp(fileBytes, 1 << 20, 20 << 20)));
+        System.setProperty(
+                LOG_SIZE_PROPERTY, Long.toString(Math.clamp(fileBytes, 1 << 20, 20 << 20)));
         Optional<Path> configuration = context.configuration("logback.xml");
         if (System.getProperty(LOG_CONFIGURATION_PROPERTY) == null && configuration.isPresent()) {
             System.setProperty(LOG_CONFIGURATION_PROPERTY, configuration.get().toString());

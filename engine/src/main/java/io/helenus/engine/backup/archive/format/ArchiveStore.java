@@ -147,7 +147,9 @@ public final class ArchiveStore {
     }
 
     private static String laterKey(TimelineId timeline, Head head) {
-        return timeline.prefix() + LATER_HEADS + "%x-%x-%x".formatted(head.through(), head.logEnd(), head.catalogVersion());
+        return timeline.prefix()
+                + LATER_HEADS
+                + "%x-%x-%x".formatted(head.through(), head.logEnd(), head.catalogVersion());
     }
 
     private Optional<Head> findHead(String key) throws IOException {
@@ -228,7 +230,11 @@ public final class ArchiveStore {
         recordStart(timeline, head.logEnd());
         ByteBuffer envelope = Envelope.wrap(head.encode());
         Anchor last = anchor;
-        boolean wasRotating = mayRotate && last != null && last.timeline().equals(timeline) && last.keepsVersions();
+        boolean wasRotating =
+                mayRotate
+                        && last != null
+                        && last.timeline().equals(timeline)
+                        && last.keepsVersions();
         if (last != null && wasRotating && last.laterHeads() < LATER_HEADS_MAX) {
             int _ = put(laterKey(timeline, last.head()), envelope);
             anchor = new Anchor(timeline, last.head(), true, last.laterHeads() + 1);
@@ -237,7 +243,10 @@ public final class ArchiveStore {
         anchor = null; // a write that fails may have taken effect
         byte[] plain = new byte[envelope.limit()];
         envelope.get(0, plain);
-        boolean keepsVersions = !store.overwrite(timeline.prefix() + HEAD, encryption.encrypts() ? encryption.encrypt(plain) : plain);
+        boolean keepsVersions =
+                !store.overwrite(
+                        timeline.prefix() + HEAD,
+                        encryption.encrypts() ? encryption.encrypt(plain) : plain);
         anchor = new Anchor(timeline, head, keepsVersions, 0);
         if (wasRotating || (mayRotate && keepsVersions)) {
             deleteAll(timeline.prefix() + LATER_HEADS);

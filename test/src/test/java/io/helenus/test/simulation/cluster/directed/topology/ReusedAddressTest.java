@@ -29,7 +29,8 @@ final class ReusedAddressTest {
         script.sleep(90 * World.SECOND);
 
         assertThat(stranger.process()).as(stranger.lastExit()).isNotNull();
-        assertThat(script.execute(stranger, ConsistencyLevel.ONE, "SELECT * FROM system.peers")).isEmpty();
+        assertThat(script.execute(stranger, ConsistencyLevel.ONE, "SELECT * FROM system.peers"))
+                .isEmpty();
         script.insert(member, ConsistencyLevel.QUORUM, 10);
     }
 }
