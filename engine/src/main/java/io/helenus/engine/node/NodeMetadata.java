@@ -114,7 +114,7 @@ final class NodeMetadata implements LocalMetadata, AutoCloseable {
         this.log = log;
         this.history = history;
         this.identity = identity;
-        var nanoTime = timing.nanoTime();
+        var timeouts = options.cluster().timeouts();
         ExecutorFactory executors = machine.executors();
         joinMarker = new JoinMarker(files);
         owner = executors.scheduler("helenus-metadata");
@@ -139,12 +139,7 @@ final class NodeMetadata implements LocalMetadata, AutoCloseable {
         announcer = new AddressAnnouncer(service, member::joining, this.tasks, servingStop::stop);
         steps =
                 new TopologyChangeDriver(
-                        service,
-                        service.fence,
-                        service::isUp,
-                        timer,
-                        nanoTime,
-                        options.cluster().timeouts());
+                        service, service.fence, service::isUp, timer, timing.nanoTime(), timeouts);
         membership =
                 new Membership(
                         service,
