@@ -58,6 +58,7 @@ final class ClusterConnection implements AutoCloseable {
         FeedClient.speculate(options);
         CqlSessionBuilder builder =
                 CqlSession.builder()
+                        .withApplicationName("Helenus Kafka connector")
                         .withClassLoader(plugin)
                         .withConfigLoader(options.build())
                         .addContactPoints(contactPoints(config));
