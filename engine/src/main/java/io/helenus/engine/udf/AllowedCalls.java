@@ -1,5 +1,7 @@
 package io.helenus.engine.udf;
 
+import io.helenus.engine.udf.guard.CollectionTolls;
+import io.helenus.engine.udf.guard.FormatTolls;
 import io.helenus.engine.udf.guard.GuardedCalls;
 import io.helenus.engine.udf.guard.GuardedCollections;
 import io.helenus.engine.udf.guard.GuardedNumbers;
@@ -16,6 +18,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -25,6 +28,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The allowlist of Java library calls for functions: `allowed.txt`, and the replacement methods in the package
@@ -52,7 +56,8 @@ final class AllowedCalls {
 
     /// Those of [Tolls] by their names, the ones with more parameters first.
     private final Map<String, List<Method>> tolls =
-            Arrays.stream(Tolls.class.getDeclaredMethods())
+            Stream.of(Tolls.class, CollectionTolls.class, FormatTolls.class)
+                    .flatMap(holder -> Arrays.stream(holder.getDeclaredMethods()))
                     .filter(method -> Modifier.isPublic(method.getModifiers()))
                     .sorted(Comparator.comparingInt(Method::getParameterCount).reversed())
                     .collect(Collectors.groupingBy(Method::getName));
@@ -170,7 +175,17 @@ final class AllowedCalls {
                 }
             }
         }
-        return null;
+        if (isConstructor) {
+            boolean isCollection =
+                    !owner.isInterface()
+                            && (Collection.class.isAssignableFrom(owner)
+                                    || Map.class.isAssignableFrom(owner));
+            return isCollection && !arguments.isEmpty()
+                    ? toll(Collection.class, name, arguments)
+                    : null;
+        }
+        List<Method> general = tolls.get(owner.getSimpleName() + "_any");
+        return general != null && allowsPlain(owner, name) ? general.getFirst() : null;
     }
 
     private static boolean takesFirst(Class<?>[] parameters, List<Class<?>> arguments) {

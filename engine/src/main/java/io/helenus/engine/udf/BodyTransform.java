@@ -134,11 +134,7 @@ final class BodyTransform implements CodeTransform {
             }
             case NewMultiArrayInstruction made -> {
                 rules.checkType(made.arrayType());
-                if (made.dimensions() == 2) {
-                    to.dup2().loadConstant(SLOT).invokestatic(GUARDS, "array", takingInts(3));
-                } else {
-                    rules.refuse("array of more than two dimensions");
-                }
+                nestedArray(to, made.dimensions());
                 to.with(made);
             }
             case TypeCheckInstruction check -> {
@@ -170,6 +166,25 @@ final class BodyTransform implements CodeTransform {
     private void step(CodeBuilder to, boolean isBack) {
         if (isBack) {
             to.aload(budget).invokevirtual(BUDGET, "step", NOTHING);
+        }
+    }
+
+    /// Charges each level of the array, whose lengths are on the stack and stay there.
+    private static void nestedArray(CodeBuilder to, int dimensions) {
+        int[] slots = new int[dimensions];
+        for (int i = dimensions - 1; i >= 0; i--) {
+            slots[i] = to.allocateLocal(TypeKind.INT);
+            to.istore(slots[i]);
+        }
+        to.iconst_1();
+        for (int slot : slots) {
+            to.iload(slot)
+                    .invokestatic(
+                            GUARDS, "arrays", takingInts(2).changeReturnType(ConstantDescs.CD_int));
+        }
+        to.pop();
+        for (int slot : slots) {
+            to.iload(slot);
         }
     }
 

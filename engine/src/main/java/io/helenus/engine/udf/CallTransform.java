@@ -14,12 +14,14 @@ import java.lang.constant.MethodTypeDesc;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Method;
 import java.nio.Buffer;
+import java.text.DateFormatSymbols;
 import java.text.DecimalFormatSymbols;
 import java.text.Format;
 import java.util.Calendar;
 import java.util.Date;
 import java.util.List;
 import java.util.Set;
+import java.util.TimeZone;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -46,7 +48,9 @@ record CallTransform(AllowedCalls allowed, CodeRules rules) {
 
     /// What an object of the type takes with what belongs to it, and with what making it leaves behind.
     static long bytes(Class<?> type) {
-        if (Format.class.isAssignableFrom(type) || type == DecimalFormatSymbols.class) {
+        if (Format.class.isAssignableFrom(type)
+                || type == DecimalFormatSymbols.class
+                || type == DateFormatSymbols.class) {
             return 2_048;
         }
         boolean isLarge =
@@ -56,6 +60,7 @@ record CallTransform(AllowedCalls allowed, CodeRules rules) {
         boolean isMedium =
                 type == UUID.class
                         || type == Date.class
+                        || TimeZone.class.isAssignableFrom(type)
                         || type.getPackageName().startsWith("java.time");
         return isLarge ? 1_024 : isMedium ? 128 : Budget.BYTES_OF_OBJECT;
     }
@@ -66,6 +71,12 @@ record CallTransform(AllowedCalls allowed, CodeRules rules) {
         String name = call.name().stringValue();
         boolean isConstructor = name.equals(ConstantDescs.INIT_NAME);
         boolean isSuper = call.opcode() == Opcode.INVOKESPECIAL && !isConstructor;
+        if (owner.isArray() && name.equals("clone")) {
+            to.dup().invokestatic(GUARDS, "made", TAKES_OBJECT);
+            allocate(to, budget, Budget.BYTES_OF_OBJECT);
+            to.with(call);
+            return;
+        }
         if (owner.isArray() || rules.isOwn(owner) || isSuper) {
             rules.refuse(to, call, "call to " + name + "()");
             return;
@@ -121,7 +132,7 @@ record CallTransform(AllowedCalls allowed, CodeRules rules) {
             var _ = isWide ? to.dup2() : to.dup();
             to.invokestatic(GUARDS, guard.getName(), desc(guard));
         } else {
-            Class<?> owner = Exception.class.isAssignableFrom(type) ? Exception.class : type;
+            Class<?> owner = Throwable.class.isAssignableFrom(type) ? Exception.class : type;
             Method toll = allowed.toll(owner, ConstantDescs.INIT_NAME, signature.parameterList());
             if (toll != null) {
                 pay(to, toll, signature.parameterList());
@@ -158,7 +169,7 @@ record CallTransform(AllowedCalls allowed, CodeRules rules) {
             return;
         }
         to.aload(budget).invokevirtual(BUDGET, "call", NOTHING);
-        Class<?> result = signature.returnType();
+        Class<?> result = name.equals("clone") ? type : signature.returnType();
         if (!makesResult(type, name, result)) {
             to.with(call);
         } else if (MethodType.methodType(result).hasWrappers()) {
@@ -193,7 +204,7 @@ record CallTransform(AllowedCalls allowed, CodeRules rules) {
                 load(to, slots[i], arguments.get(i), parameters[i]);
             }
         }
-        to.invokestatic(BodyTransform.desc(Tolls.class), toll.getName(), desc(toll));
+        to.invokestatic(BodyTransform.desc(toll.getDeclaringClass()), toll.getName(), desc(toll));
         for (int i = 0; i < slots.length; i++) {
             to.loadLocal(TypeKind.from(arguments.get(i)), slots[i]);
         }

@@ -78,6 +78,12 @@ class FunctionLanguageTest {
                 "return Locale.forLanguageTag(\"de\").getLanguage() + Currency.getInstance(\"EUR\").getDefaultFractionDigits();|de2",
                 "try { return \"\" + Integer.parseInt(x); } catch (NumberFormatException e) { e.printStackTrace(); return \"none\"; }|none",
                 "ByteBuffer b = ByteBuffer.wrap(x.getBytes()); b.mark(); b.get(); b.reset(); return \"\" + b.asReadOnlyBuffer().get();|97",
+                "return \"\" + new Double(7) + new Integer(\"8\") + new Character('c') + new Boolean(x) + new int[] {4}.clone()[0] + (new int[1][2][3])[0][1].length;|7.08cfalse43",
+                "Vector<String> v = new Vector<>(2, 2); v.addElement(x); v.add(\"c\"); Hashtable<String, Integer> h = new Hashtable<>(4, 0.5f); h.putAll(Map.of(x, 1)); return \"\" + v.clone() + v.elements().nextElement() + Collections.list(h.keys());|[ab, c]ab[ab]",
+                "BitSet b = BitSet.valueOf(new byte[] {5}); b.set(70); b.set(8, 10); b.set(0, false); return \"\" + b + b.cardinality() + b.get(2) + b.get(2, 4);|{2, 8, 9, 70}4true{0}",
+                "Queue<Integer> q = new PriorityQueue<>(3, Collections.reverseOrder()); q.addAll(List.of(1, 3)); TreeMap<Integer, String> m = new TreeMap<>(Map.of(1, x, 5, \"a\")); return \"\" + m.floorKey(q.remove()) + Collections.min(m.entrySet(), Map.Entry.comparingByValue());|15=a",
+                "try (Formatter f = new Formatter(new StringBuilder(x))) { return f.format(\"%02x\", 10) + java.text.MessageFormat.format(\"{0}-{1,number,#}\", x, 3); }|ab0aab-3",
+                "var f = new java.time.format.DateTimeFormatterBuilder().appendPattern(\"uuuu-MM-dd\").toFormatter(); return \"\" + java.time.LocalDate.from(f.parse(\"2020-02-05\")).get(java.time.temporal.WeekFields.ISO.weekOfYear()) + EnumSet.of(java.time.Month.MAY);|6[MAY]",
                 "IntSummaryStatistics s = new IntSummaryStatistics(); s.accept(1); s.accept(2); new Random(1).nextBytes(new byte[2]); return \"\" + s.getAverage() + new SplittableRandom(1).nextInt(1);|1.50",
                 "TupleValue t = udfContext.newTupleValue(\"tuple<int, text>\").getType().newValue(1, x); return t.get(1, String.class) + t.set(0, 5, Integer.class).getBytesUnsafe(0).getInt();|ab5",
             })

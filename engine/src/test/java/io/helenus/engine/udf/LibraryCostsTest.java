@@ -22,6 +22,23 @@ final class LibraryCostsTest {
     @ValueSource(
             strings = {
                 "x += new long[1 << 30][Integer.MAX_VALUE - 2].length;",
+                "x += new byte[1 << 11][1 << 11][1 << 11].length;",
+                "long[] a = new long[100_000]; for (int i = 0; i < 50; i++) a.clone();",
+                "new BitSet().set(Integer.MAX_VALUE);",
+                "new BitSet().flip(0, Integer.MAX_VALUE);",
+                "BitSet b = new BitSet(); b.set(0, 1 << 24); b.toString();",
+                "BitSet b = new BitSet(); b.set(1 << 24); for (int i = 0; i < 20; i++) new BitSet().or(b);",
+                "new Vector<String>(1, 1 << 30);",
+                "new Vector<String>().setSize(1 << 30);",
+                "Vector<String> v = new Vector<>(); while (x != null) v.addElement(x);",
+                "new PriorityQueue<String>(1 << 30, null);",
+                "new Hashtable<String, String>(1 << 30, 1f);",
+                "new ArrayList<String>().ensureCapacity(1 << 30);",
+                "new StringBuilder().ensureCapacity(1 << 30);",
+                "java.text.MessageFormat.format(\"{0}\".repeat(300), x);",
+                "java.text.Format f = new java.text.MessageFormat(\"{0}\".repeat(300)); f.format(new Object[] {x});",
+                "Formatter f = new Formatter(); while (x != null) f.format(\"%s\", f).format(x);",
+                "var b = new java.time.format.DateTimeFormatterBuilder().appendLiteral('a'); while (x != null) b.append(b.toFormatter());",
                 "Arrays.copyOfRange(new long[1], -5_000_000, 0);",
                 "Arrays.copyOfRange(new long[1], Integer.MAX_VALUE - 5_000_000, Integer.MIN_VALUE);",
                 "Collections.nCopies(50_000, Calendar.getInstance()).toString();",
@@ -59,6 +76,11 @@ final class LibraryCostsTest {
             })
     void quadraticCaseConversionsAreRefused(String statement) {
         assertThat(run(statement)).contains("would take too long");
+    }
+
+    @Test
+    void aLoadFactorThatDoublesTheTableForEachKeyIsRefused() {
+        assertThat(run("new HashMap<String, String>(1, 1e-9f);")).contains("load factor below");
     }
 
     @Test

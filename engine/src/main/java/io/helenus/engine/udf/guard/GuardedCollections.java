@@ -1,19 +1,33 @@
 package io.helenus.engine.udf.guard;
 
+import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.Dictionary;
+import java.util.Enumeration;
+import java.util.Hashtable;
 import java.util.List;
 import java.util.ListIterator;
 import java.util.Map;
 import java.util.Queue;
 import java.util.RandomAccess;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.Stack;
+import java.util.Vector;
 import org.jspecify.annotations.Nullable;
 
 /// As [GuardedCalls], for collections and maps.
-@SuppressWarnings({"unused", "MethodName"}) // as the methods that they stand for
+@SuppressWarnings({
+    "unused",
+    "MethodName",
+    "JdkObsolete",
+    "NonApiType"
+}) // as the methods that they stand for
 public final class GuardedCollections {
     private static final int SLOT = 8;
     private static final int ENTRY = 64;
@@ -182,11 +196,79 @@ public final class GuardedCollections {
         return Set.of(elements);
     }
 
+    public static ArrayList<Object> Collections_list(Enumeration<?> elements) {
+        ArrayList<Object> list = new ArrayList<>();
+        while (GuardedTexts.hasMoreElements(elements)) {
+            payPlace(list);
+            list.add(GuardedTexts.nextElement(elements));
+        }
+        return list;
+    }
+
+    // The library's clones of these classes also copy the spare capacity, which cannot be measured.
+
+    public static Object clone(Vector<?> self) {
+        Guards.array(self.size() + SLOT, 2 * SLOT);
+        Vector<Object> copy = self instanceof Stack ? new Stack<>() : new Vector<>();
+        copy.addAll(self);
+        return copy;
+    }
+
+    public static ArrayDeque<?> clone(ArrayDeque<?> self) {
+        Guards.array(self.size(), SLOT);
+        return new ArrayDeque<>(self);
+    }
+
+    public static Object clone(Hashtable<?, ?> self) {
+        CollectionTolls.Hashtable_new(self);
+        return new Hashtable<>(self);
+    }
+
+    // A function has one thread, and nested wrappers would multiply the cost of every call.
+
+    public static Collection<?> Collections_synchronizedCollection(Collection<?> wrapped) {
+        return wrapped;
+    }
+
+    public static List<?> Collections_synchronizedList(List<?> wrapped) {
+        return wrapped;
+    }
+
+    public static Set<?> Collections_synchronizedSet(Set<?> wrapped) {
+        return wrapped;
+    }
+
+    public static SortedSet<?> Collections_synchronizedSortedSet(SortedSet<?> wrapped) {
+        return wrapped;
+    }
+
+    public static Map<?, ?> Collections_synchronizedMap(Map<?, ?> wrapped) {
+        return wrapped;
+    }
+
+    public static SortedMap<?, ?> Collections_synchronizedSortedMap(SortedMap<?, ?> wrapped) {
+        return wrapped;
+    }
+
     // Maps
 
     public static @Nullable Object get(Map<?, ?> self, @Nullable Object key) {
         payKey(key);
         return self.get(key);
+    }
+
+    /// `Hashtable` is the only `Dictionary`.
+    public static @Nullable Object get(Dictionary<?, ?> self, Object key) {
+        return get((Map<?, ?>) self, key);
+    }
+
+    @SuppressWarnings("unchecked") // a Hashtable has the same type arguments in both roles
+    public static @Nullable Object put(Dictionary<?, ?> self, Object key, Object value) {
+        return put((Map<@Nullable Object, @Nullable Object>) self, key, value);
+    }
+
+    public static @Nullable Object remove(Dictionary<?, ?> self, Object key) {
+        return remove((Map<?, ?>) self, key);
     }
 
     public static @Nullable Object getOrDefault(
@@ -232,7 +314,14 @@ public final class GuardedCollections {
             Map<? extends @Nullable Object, ? extends @Nullable Object> added) {
         budget().allocate((long) ENTRY * added.size());
         var _ = Weight.paid(added);
-        self.putAll(added);
+        if (self instanceof Hashtable) { // its collisions take quadratic time, so check the clock
+            added.forEach((key, value) -> {
+                budget().call();
+                self.put(key, value);
+            });
+        } else {
+            self.putAll(added);
+        }
     }
 
     public static @Nullable Object remove(Map<?, ?> self, @Nullable Object key) {

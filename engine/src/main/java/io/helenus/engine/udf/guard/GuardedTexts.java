@@ -1,6 +1,9 @@
 package io.helenus.engine.udf.guard;
 
+import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Enumeration;
+import java.util.Formatter;
 import java.util.List;
 import java.util.Locale;
 import java.util.StringTokenizer;
@@ -131,6 +134,20 @@ public final class GuardedTexts {
         return String.format(locale, format, arguments);
     }
 
+    @SuppressWarnings("AnnotateFormatMethod") // as above
+    public static Formatter format(Formatter self, String format, @Nullable Object... arguments)
+            throws IOException {
+        return format(self, self.locale(), format, arguments);
+    }
+
+    @SuppressWarnings("AnnotateFormatMethod") // as above
+    public static Formatter format(
+            Formatter self, Locale locale, String format, @Nullable Object... arguments)
+            throws IOException {
+        self.out().append(String_format(locale, format, arguments));
+        return self;
+    }
+
     // StringBuilder
 
     private static void grow(long characters) {
@@ -195,8 +212,14 @@ public final class GuardedTexts {
         return self.hasMoreTokens();
     }
 
-    public static boolean hasMoreElements(StringTokenizer self) {
-        return hasMoreTokens(self);
+    public static boolean hasMoreElements(Enumeration<?> self) {
+        return self instanceof StringTokenizer tokens
+                ? hasMoreTokens(tokens)
+                : self.hasMoreElements();
+    }
+
+    public static Object nextElement(Enumeration<?> self) {
+        return self instanceof StringTokenizer tokens ? nextToken(tokens) : self.nextElement();
     }
 
     public static int countTokens(StringTokenizer self) {

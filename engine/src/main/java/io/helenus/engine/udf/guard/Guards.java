@@ -4,9 +4,6 @@ import java.lang.reflect.Array;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.format.DateTimeParseException;
-import java.util.Collection;
-import java.util.Comparator;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// The other hooks that instrumented functions call: before arrays and objects are allocated, and after methods that
@@ -30,10 +27,12 @@ public final class Guards {
         Budget.current().allocate(Math.max(0, length) * (long) elementBytes + 16);
     }
 
-    public static void array(int length, int innerLength, int elementBytes) {
-        long inner = Math.max(0, innerLength) * (long) elementBytes + 16 + SLOT;
-        // The cap is above every budget, and keeps the product from overflowing.
-        Budget.current().allocate(Math.max(0, length) * Math.min(inner, Integer.MAX_VALUE) + 16);
+    /// Charges one level of a nested array, and returns the number of its elements.
+    public static int arrays(int count, int length) {
+        // The cap is above every budget, and keeps the products from overflowing.
+        int elements = Math.clamp((long) count * length, 0, Integer.MAX_VALUE);
+        Budget.current().allocate(16L * count + (long) SLOT * elements);
+        return elements;
     }
 
     /// Pays for what a method has made. Numbers that are too long for arithmetic are refused.
@@ -45,6 +44,13 @@ public final class Guards {
             case byte[] bytes -> Budget.current().allocate(bytes.length);
             case BigInteger number -> small(number);
             case BigDecimal number -> small(number);
+            case Number[] numbers -> {
+                array(numbers.length, SLOT);
+                if (numbers.length == 2) { // a quotient and its remainder
+                    made(numbers[0]);
+                    made(numbers[1]);
+                }
+            }
             case null -> {}
             default -> {
                 if (value.getClass().isArray()) {
@@ -159,60 +165,7 @@ public final class Guards {
 
     public static void newBigDecimal(BigInteger value) {}
 
-    private static void collection(Collection<?> elements) {
-        var _ = Weight.paid(elements);
-        Budget.current().allocate((long) ENTRY * elements.size());
-    }
-
     public static void newArrayList(int capacity) {
         array(capacity, SLOT);
     }
-
-    public static void newArrayList(Collection<?> elements) {
-        collection(elements);
-    }
-
-    public static void newLinkedList(Collection<?> elements) {
-        collection(elements);
-    }
-
-    public static void newArrayDeque(Collection<?> elements) {
-        collection(elements);
-    }
-
-    public static void newHashSet(int capacity) {
-        array(capacity, 2 * SLOT);
-    }
-
-    public static void newHashSet(Collection<?> elements) {
-        collection(elements);
-    }
-
-    public static void newLinkedHashSet(Collection<?> elements) {
-        collection(elements);
-    }
-
-    public static void newTreeSet(Collection<?> elements) {
-        collection(elements);
-    }
-
-    public static void newTreeSet(Comparator<?> order) {}
-
-    public static void newHashMap(int capacity) {
-        array(capacity, 2 * SLOT);
-    }
-
-    public static void newHashMap(Map<?, ?> entries) {
-        collection(entries.entrySet());
-    }
-
-    public static void newLinkedHashMap(Map<?, ?> entries) {
-        collection(entries.entrySet());
-    }
-
-    public static void newTreeMap(Map<?, ?> entries) {
-        collection(entries.entrySet());
-    }
-
-    public static void newTreeMap(Comparator<?> order) {}
 }

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// `Owner_name(…)` allows all methods of that name, in the class and its subtypes, whose leading arguments it accepts.
 /// The first argument is the receiver, unless the method is static or a constructor (`Owner_new`). `Object` also
 /// accepts primitives, and `Object...` accepts all arguments. If several tolls match, the one with the most parameters
-/// applies.
+/// applies. `Owner_any` is charged for every method of the class that `allowed.txt` names.
 @SuppressWarnings({"unused", "MethodName"}) // called by generated code
 public final class Tolls {
     private static final int SLOT = 8;
@@ -76,8 +76,20 @@ public final class Tolls {
         payText(text);
     }
 
-    public static void String_new(byte[] text, int from, int count, Charset charset) {
+    public static void String_new(byte[] text, String charset) {
+        payText(text);
+    }
+
+    public static void String_new(byte[] text, int from, int count) {
         payCharacters(count, text.length);
+    }
+
+    public static void String_new(byte[] text, int high, int from, int count) {
+        payCharacters(count, text.length);
+    }
+
+    public static void String_new(int[] codePoints, int from, int count) {
+        Guards.array(Math.min(count, codePoints.length), Integer.BYTES);
     }
 
     public static void String_lastIndexOf(String self, Object part) {
@@ -99,6 +111,18 @@ public final class Tolls {
     /// Applies to all exceptions: the message is a copy of the cause's text.
     public static void Exception_new(@Nullable Throwable cause) {
         payText(cause);
+    }
+
+    public static void AssertionError_new(@Nullable Object detail) {
+        payText(detail);
+    }
+
+    public static void Throwable_addSuppressed() {
+        budget().allocate(ENTRY);
+    }
+
+    public static void AbstractStringBuilder_ensureCapacity(CharSequence self, int capacity) {
+        Guards.array(capacity, Character.BYTES);
     }
 
     public static void StringBuilder_new(CharSequence text) {
@@ -163,6 +187,14 @@ public final class Tolls {
         payText(text);
     }
 
+    public static void StringJoiner_setEmptyValue(StringJoiner self, CharSequence text) {
+        payText(text);
+    }
+
+    public static void StringJoiner_merge(StringJoiner self, StringJoiner other) {
+        payText(other);
+    }
+
     public static void StringTokenizer_new(String text) {}
 
     public static void StringTokenizer_new(String text, String delimiters) {
@@ -218,7 +250,7 @@ public final class Tolls {
 
     // Formats
 
-    private static void requireFormat(int characters) {
+    static void requireFormat(int characters) {
         if (characters > FORMAT_CHARS_MAX) {
             throw new BudgetExceededError("has a format with a field that is too wide");
         }
@@ -280,6 +312,30 @@ public final class Tolls {
         Guards.requireDigits((radix > 16 ? 6L : 4L) * digits.length());
     }
 
+    public static void BigInteger_new(byte[] bytes, int from, int count) {
+        Guards.requireDigits(8L * count);
+        Guards.array(count, 1);
+    }
+
+    public static void BigInteger_new(int bits, Random random) {
+        Guards.requireDigits(bits);
+        Guards.array(bits / Byte.SIZE, 1);
+    }
+
+    /// The number of candidates grows with the length.
+    public static void BigInteger_nextProbablePrime(BigInteger self) {
+        budget().work(64L * self.bitLength() * words(self) * words(self) * words(self));
+    }
+
+    public static void BigInteger_probablePrime(int bits) {
+        Guards.requireDigits(bits);
+        BigInteger_nextProbablePrime(BigInteger.ONE.shiftLeft(Math.max(0, bits)));
+    }
+
+    public static void BigInteger_sqrtAndRemainder(BigInteger self) {
+        BigInteger_sqrt(self);
+    }
+
     public static void BigInteger_setBit(BigInteger self, int bit) {
         Guards.requireDigits(bit);
     }
@@ -327,6 +383,27 @@ public final class Tolls {
         var _ = Guards.small(new BigDecimal(unscaled, scale));
     }
 
+    public static void BigDecimal_new(BigInteger value, MathContext context) {
+        Guards.made(value);
+    }
+
+    public static void BigDecimal_new(char[] digits) {
+        BigDecimal_new(digits, 0, digits.length);
+    }
+
+    public static void BigDecimal_new(char[] digits, int from, int count) {
+        Guards.newBigDecimal(new String(digits, from, count));
+    }
+
+    /// With a precision, it is two rounded multiplications for each bit of the exponent.
+    public static void BigDecimal_pow(BigDecimal self, int exponent, MathContext context) {
+        long digits = (long) self.precision() + context.getPrecision();
+        if (context.getPrecision() == 0) {
+            Guards.requireDigits(4 * digits * exponent);
+        }
+        budget().work(digits * digits);
+    }
+
     public static void BigDecimal_setScale(BigDecimal self, int scale) {
         Guards.requireDigits(Math.abs((long) scale));
     }
@@ -340,7 +417,7 @@ public final class Tolls {
         budget().work(16 * digits * digits);
     }
 
-    public static void Random_nextBytes(Random self, byte[] bytes) {
+    public static void RandomGenerator_nextBytes(Object self, byte[] bytes) {
         budget().work(bytes.length);
     }
 

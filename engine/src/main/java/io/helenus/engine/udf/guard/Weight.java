@@ -4,10 +4,13 @@ import java.lang.reflect.Array;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.text.Format;
+import java.text.StringCharacterIterator;
 import java.time.format.DateTimeFormatter;
+import java.util.BitSet;
 import java.util.Calendar;
 import java.util.Collection;
 import java.util.DoubleSummaryStatistics;
+import java.util.Formatter;
 import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
@@ -72,6 +75,13 @@ final class Weight {
             case Pattern pattern -> weight += pattern.pattern().length();
             case Matcher matcher ->
                     weight += (long) matcher.pattern().pattern().length() + matcher.regionEnd();
+            case BitSet bits -> {
+                budget.work(bits.size() / Long.SIZE);
+                weight += bits.size() / Long.SIZE + 12L * bits.cardinality();
+            }
+            case Formatter formatter -> weight += of(formatter.out(), budget, depth + 1);
+            case StringCharacterIterator _ ->
+                    budget.look(); // equals() compares a text of unknown length
             case ByteBuffer bytes -> weight += bytes.remaining();
             case Calendar _, TimeZone _, DoubleSummaryStatistics _ -> weight += OF_FIELD_LIST;
             case Format _, DateTimeFormatter _, InetAddress _ -> {

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Hashtable;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.LinkedList;
@@ -18,6 +19,7 @@ import java.util.SortedSet;
 import java.util.Stack;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.Vector;
 import org.jspecify.annotations.Nullable;
 
 /// Measures a value by copying it at the expense of the budget. Inspecting it would not be enough: an emptied list
@@ -65,6 +67,7 @@ public final class CompactCopy {
                 switch (elements) {
                     case LinkedList<?> _ -> new LinkedList<>();
                     case Stack<?> _ -> new Stack<>();
+                    case Vector<?> _ -> new Vector<>();
                     case List<?> _ -> new ArrayList<>();
                     case SortedSet<?> sorted ->
                             new TreeSet<>(((SortedSet<@Nullable Object>) sorted).comparator());
@@ -81,11 +84,13 @@ public final class CompactCopy {
         return copy;
     }
 
-    @SuppressWarnings("unchecked") // its keys stay what they are
+    @SuppressWarnings({"unchecked", "JdkObsolete"}) // its keys stay what they are
     private static Object map(List<CqlType> types, Map<?, ?> entries) {
         Map<@Nullable Object, @Nullable Object> copy;
         if (entries instanceof SortedMap<?, ?> sorted) {
             copy = new TreeMap<>(((SortedMap<@Nullable Object, ?>) sorted).comparator());
+        } else if (entries instanceof Hashtable) {
+            copy = new Hashtable<>();
         } else {
             copy = entries.getClass() == HashMap.class ? new HashMap<>() : new LinkedHashMap<>();
         }
