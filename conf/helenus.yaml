@@ -116,9 +116,9 @@
 # backpressure: it stops reading from clients.
 # native_transport_max_request_data_in_flight: 64MiB
 
-# Memory for results that are being built or sent. Default: a sixteenth of the heap. Pages shrink from 8MiB to
-# 64KiB as it fills, and reads wait when it is full. One client can use at most half of it. An unpaged
-# result fails if it needs more than half, or if it cannot get its memory within 5 seconds.
+# Memory for results that are being built or sent. Default: a sixteenth of the heap. One client can use at most half of
+# it, and reads wait when it is full. A first page that needs more ends early with a warning; later pages shrink from
+# 8MiB to 64KiB as it fills. An unpaged result fails if it needs more, or cannot get its memory within 5 seconds.
 # native_transport_max_result_data_in_flight: 64MiB
 
 # Memory that requests on all ports use while they execute: parsed statements, mutations, function results.

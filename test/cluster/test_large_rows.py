@@ -51,6 +51,23 @@ def test_repair_passes_a_collection_that_outlasts_the_timeout_at_its_rate(cluste
     cluster.admin(replicas(session)[0].address, "repair", {"keyspace": "maps", "full": True})
 
 
+def test_a_first_page_at_quorum_is_full_or_warns(cluster: SecureCluster) -> None:
+    session = connect(cluster, "pages")
+    session.execute("CREATE TABLE t (k int, c int, v blob, PRIMARY KEY (k, c))")
+    insert = session.prepare("INSERT INTO t (k, c, v) VALUES (0, ?, ?)")
+    for c in range(120):
+        session.execute(insert, (c, bytes(100_000)))
+    for host in session.cluster.metadata.all_hosts():
+        for clause in ("", "WHERE k = 0"):
+            for limit in (70, 120):  # a client may hold 8 MiB
+                select = SimpleStatement(f"SELECT * FROM t {clause} LIMIT {limit}", fetch_size=5000,
+                                         consistency_level=ConsistencyLevel.QUORUM)
+                result = session.execute(select, host=host)
+                assert len(result.current_rows) >= 70
+                assert bool(result.response_future.warnings) == (limit == 120)
+                assert [row.c for row in result] == list(range(limit))
+
+
 def test_reads_merge_large_values(cluster: SecureCluster) -> None:
     session, draw = connect(cluster, "blobs"), random.Random(1)
     session.execute("CREATE TABLE t (k int, c int, v int, a blob, b blob, PRIMARY KEY (k, c))"

@@ -132,7 +132,10 @@ public final class ReadLeader implements SharedRead {
             List<String> earlierWarnings) {
         close();
         ReadFollower.Result result = null;
-        if (isAwaited(statement, request, values)) {
+        // The size of a large page depends on its client and on that client's share of memory.
+        boolean isLargePage =
+                request.pageSize > 0 && rows > 1 && body.length() - start >= request.pageBytesMax;
+        if (!isLargePage && isAwaited(statement, request, values)) {
             List<String> warnings = new ArrayList<>(request.warnings());
             warnings.removeAll(earlierWarnings);
             byte[] bytes = Arrays.copyOfRange(body.array(), start, body.length());

@@ -53,6 +53,14 @@ public interface Recipient {
     /// @param kind see [RequestCounts#kind]
     default void countIn(RequestCounts counts, int kind) {}
 
+    /// Announces that the response is the first page of a result, which is the only one that many applications read.
+    ///
+    /// @param usual the bytes at which other pages end
+    /// @return the bytes at which this one ends; 0 if the client is known to read all pages
+    default int beginFirstPage(int usual) {
+        return 0;
+    }
+
     /// Asks for memory before an answer goes on that has grown beyond what it may have. Throws if the answer
     /// has to be given up: because it will never fit, or to be made anew when or where it does.
     ///

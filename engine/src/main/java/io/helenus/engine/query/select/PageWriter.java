@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Collects the rows or groups of a page, and enforces the limits. Reusable; not thread-safe.
 final class PageWriter {
+    /// Bounds the first page of a query without a `LIMIT`, which would otherwise outlast a driver's timeout on a large heap.
+    private static final int UNLIMITED_PAGE_BYTES_MAX = 64 << 20;
+
     private final long bytesMax;
     private final SpareBuffers spares;
     private final PagingCipher cipher;
@@ -32,6 +35,11 @@ final class PageWriter {
     private int rowCount;
     private int pageRowsMax;
     private int pageBytesMax;
+    private int pageBytesUsual;
+
+    /// The most memory that a first page gets; 0 for other pages, which end early without a warning.
+    private int firstPageBytes;
+
     private int rowsLeft;
     private int leftInPartition;
     private boolean hasMore;
@@ -67,7 +75,8 @@ final class PageWriter {
 
     void start(SelectPlan selectPlan, Request request, int limit) {
         plan = selectPlan;
-        pageBytesMax = request.pageBytesMax;
+        pageBytesUsual = request.pageBytesMax;
+        pageBytesMax = pageBytesUsual;
         recipient = request.recipient;
         roomBytes = Recipient.FREE_BYTES;
         rowsAtGrowth = 0;
@@ -85,8 +94,15 @@ final class PageWriter {
         leftInPartition = Integer.MAX_VALUE;
         hasMore = false;
         full = false;
+        firstPageBytes = 0;
+        if (!selectPlan.simpleRow() && isPaged() && request.pagingState == null) {
+            startFirstPage(limit);
+        }
         if (isSorted) {
-            sorted.start(Math.min(pageRowsMax, limit), isPaged() ? pageBytesMax : Long.MAX_VALUE);
+            long pageBytes = isPaged() ? pageBytesMax : Long.MAX_VALUE / 2;
+            long heldBytes = firstPageBytes > pageBytes ? firstPageBytes : Long.MAX_VALUE;
+            sorted.start(
+                    Math.min(pageRowsMax, limit), pageBytes, Math.min(heldBytes, 2 * pageBytes));
         } else {
             sorted.clear(); // of a read that has failed
         }
@@ -94,6 +110,26 @@ final class PageWriter {
         if (grouping != null) {
             group.start(selectPlan, grouping);
         }
+    }
+
+    private void startFirstPage(int limit) {
+        firstPageBytes = recipient.beginFirstPage(pageBytesMax);
+        // A sort also holds rows that it drops later.
+        int bytes = isSorted ? firstPageBytes / 4 * 3 : firstPageBytes;
+        if (bytes > pageBytesUsual) {
+            pageBytesMax = limit <= pageRowsMax ? bytes : Math.min(bytes, UNLIMITED_PAGE_BYTES_MAX);
+        }
+    }
+
+    /// After [#start], for a result whose clients always continue from its last row.
+    void useOrdinarySize() {
+        pageBytesMax = pageBytesUsual;
+        firstPageBytes = 0;
+    }
+
+    /// After [#finish]: whether a first page has ended for lack of memory.
+    boolean isCutShort() {
+        return hasMore && firstPageBytes > 0 && rowsLeft > 0 && rowCount < pageRowsMax;
     }
 
     /// An unfinished page of an unsorted result.
@@ -228,6 +264,7 @@ final class PageWriter {
         }
         if (rowCount > 0 && siblings.size() > pageRowsMax - rowCount) {
             hasMore = true;
+            firstPageBytes = 0; // it ends at its row count
         } else if (take(siblings.getFirst(), key, 0, keyLength, keyIndex)) {
             for (RowValues sibling : siblings.subList(1, siblings.size())) {
                 Selector.writeAll(plan().selectors(), sibling, slice, rows);
@@ -401,6 +438,10 @@ final class PageWriter {
     /// @return false if the page ends before the row that was written last
     private boolean findRoom(boolean canEnd) {
         long bytes = rows.length() + sortedBytes;
+        if (!canEnd && firstPageBytes > pageBytesUsual) {
+            // A group, sibling or sorted row that crosses the limit must not fail the query.
+            bytes = Math.min(bytes, firstPageBytes);
+        }
         roomBytes = recipient.room(bytes, rowCount + 1, canEnd);
         spares.enlarge(rows);
         return bytes <= roomBytes;

@@ -418,6 +418,7 @@ public final class SelectExecution {
             guard(selectPlan, request, request.guardrails);
         }
         bindValues(selectPlan, request);
+        page.useOrdinarySize();
         SuppliedPage supplied =
                 new SuppliedPage(page, budget, workspace.evaluation, values.resumed());
         try {
@@ -443,6 +444,13 @@ public final class SelectExecution {
         page.finish(body, asked.protocolVersion, skip, changed, values.fingerprint());
         if (!selectPlan.simpleRow()) {
             values.warnOfWildcards(asked);
+        }
+        if (page.isCutShort()) {
+            asked.warn(
+                    ("The first page of %s ends after %s rows, at the memory limit of a result (see"
+                                    + " native_transport_max_result_data_in_flight). Fetch the next pages for the other rows,"
+                                    + " or lower the page size")
+                            .formatted(selectPlan.table(), page.rowCount()));
         }
         if (selectPlan.aggregates()) {
             warnOfManyPartitions(selectPlan.where(), asked);

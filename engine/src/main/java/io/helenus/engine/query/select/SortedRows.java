@@ -54,6 +54,7 @@ final class SortedRows {
 
     private int rowsMax;
     private long pageBytesMax;
+    private long heldBytesMax;
     private long keyBytes;
 
     /// @param rows holds the encoded rows
@@ -61,8 +62,10 @@ final class SortedRows {
         this.rows = rows;
     }
 
-    void start(int pageRows, long pageBytes) {
+    /// @param heldBytes at which the rows beyond the page are dropped
+    void start(int pageRows, long pageBytes, long heldBytes) {
         clear();
+        heldBytesMax = heldBytes;
         rowsMax = pageRows;
         pageBytesMax = pageBytes;
     }
@@ -164,7 +167,7 @@ final class SortedRows {
         entries.add(new Entry(key.toArray(), start, rows.length() - start));
         keyBytes += key.length() + ENTRY_BYTES;
         if (entries.size() >= 2L * rowsMax + SLACK_ROWS
-                || (rows.length() + keyBytes) / 2 >= pageBytesMax) {
+                || rows.length() + keyBytes >= heldBytesMax) {
             trim();
         }
     }

@@ -13,6 +13,9 @@ public final class SpareBuffers {
     /// Smaller buffers are not pooled.
     private static final int BYTES_MIN = 256 << 10;
 
+    /// Nor are those above an ordinary page: a small response that takes one is charged only for its own length.
+    private static final long BYTES_MAX = Math.min(16 << 20, Runtime.getRuntime().maxMemory() / 64);
+
     private static final int KEPT_MAX = 4;
 
     private final Queue<SoftReference<ByteWriter>> spares = new ConcurrentLinkedQueue<>();
@@ -37,6 +40,10 @@ public final class SpareBuffers {
     /// Takes the array of a buffer that is not used any more.
     public void keep(ByteWriter buffer) {
         if (buffer.array().length < BYTES_MIN) {
+            return;
+        }
+        if (buffer.array().length > BYTES_MAX) {
+            buffer.exchange(new ByteWriter());
             return;
         }
         if (kept.incrementAndGet() > KEPT_MAX) {

@@ -299,6 +299,10 @@ final class Connection extends ChannelInboundHandlerAdapter {
         return handshake.throwsOnOverload() || shedsLoad;
     }
 
+    boolean readsAllPages() {
+        return handshake.readsAllPages();
+    }
+
     /// Whether a new request fails as overloaded.
     boolean rejectsRequests() {
         return throwsOnOverload() && overLimits();

@@ -12,6 +12,7 @@ import io.helenus.engine.query.RequestHandler;
 import io.helenus.engine.query.RequestHandler.Outcome;
 import io.helenus.engine.query.SharedRead;
 import io.helenus.engine.replication.read.AsyncRead;
+import io.helenus.engine.server.transport.ResultWait.Purpose;
 import io.helenus.engine.util.Preconditions;
 import io.helenus.engine.util.budget.RequestAccount;
 import io.helenus.engine.util.budget.WaitTimer;
@@ -44,9 +45,6 @@ final class DeferredRequest implements RequestHandler.Completion, Recipient, Mea
 
     /// Larger answers take a loop too long.
     private static final int LOOP_BYTES_MAX = 1 << 20;
-
-    /// How long an answer of several rows without pages waits for memory. Most clients wait no longer either.
-    private static final long ROOM_MILLIS_MAX = 5_000;
 
     /// What is done for a request, on a reader thread or when others have answered.
     @FunctionalInterface
@@ -84,8 +82,8 @@ final class DeferredRequest implements RequestHandler.Completion, Recipient, Mea
             account; // from its run on a reader thread to its outcome
     private long taken; // of the client's share, for the answer that is being made
     private int progressBytes; // see ResultMemory.keepProgress
-    private long needed; // before it is made again
-    private boolean patient; // pages would not help it
+    private boolean fillsPage; // this attempt builds a first page that waits for memory
+    private @Nullable ResultWait resultWait;
     private byte[] body = NOTHING;
     private int bodyLength;
     private List<String> warnings = List.of();
@@ -110,6 +108,7 @@ final class DeferredRequest implements RequestHandler.Completion, Recipient, Mea
         this.stream = stream;
         this.bytes = bytes;
         request = null;
+        fillsPage = false;
     }
 
     /// @param level in which the request goes on wherever it runs; null if it is not scheduled
@@ -242,9 +241,11 @@ final class DeferredRequest implements RequestHandler.Completion, Recipient, Mea
             waits().switchTo(Delay.BACKPRESSURE);
             closeAccount();
             giveBackTaken();
+            loop.shared.bodies.keep(out);
+            readerBody = new ByteWriter(); // a waiting request holds no pooled array
             theirs.startOver();
             leaveSharedRead(null);
-            awaitNeeded();
+            post(resultWait()::begin);
         } catch (CqlException e) {
             finish(out.array(), 0, theirs.warnings(), e);
         } catch (OutOfMemoryError e) { // of the heap or beside it; the process may go on
@@ -284,7 +285,7 @@ final class DeferredRequest implements RequestHandler.Completion, Recipient, Mea
         return shared != null && shared.await(() -> post(this::answered), this::schedule);
     }
 
-    private void schedule(long delayNanos, Runnable action) {
+    void schedule(long delayNanos, Runnable action) {
         var _ = loop.eventLoop.schedule(Callbacks.logged(action), delayNanos, TimeUnit.NANOSECONDS);
     }
 
@@ -372,6 +373,15 @@ final class DeferredRequest implements RequestHandler.Completion, Recipient, Mea
     }
 
     @Override
+    public int beginFirstPage(int usual) {
+        if (connection().readsAllPages()) {
+            return 0;
+        }
+        fillsPage = resultWait == null || !resultWait.isPageOverdue();
+        return fillsPage ? (int) loop.shared.results.clientBytesMax() : usual;
+    }
+
+    @Override
     public long room(long made, int rows, boolean canEnd) {
         ResultShare share = connection().results();
         ByteWriter out = readerBody;
@@ -387,40 +397,32 @@ final class DeferredRequest implements RequestHandler.Completion, Recipient, Mea
         if (made > max && !canEnd && !oneRow) {
             throw ResultMemory.tooLarge(max);
         }
+        boolean isOverdue = fillsPage && resultWait().isPageOverdue();
+        if (canEnd && isOverdue && made > loop.shared.results.pageBytes()) {
+            return taken;
+        }
         long more = oneRow ? 0 : Math.max(FREE_BYTES, made / 4);
         long wanted = Math.min(max, made + more);
         if (wanted <= taken || share.tryTake(wanted - taken)) {
             taken = Math.max(wanted, taken);
             return oneRow ? Math.max(made, taken) : taken;
         }
-        if (canEnd) {
+        if (canEnd && (!fillsPage || isOverdue)) {
             return taken;
         }
-        if (connection().throwsOnOverload()) {
+        if (connection().throwsOnOverload() && (oneRow || !fillsPage)) {
             throw Dispatcher.overloaded();
         }
-        needed = oneRow ? wanted : Math.min(max, 2 * made);
-        patient = oneRow;
+        long needed = oneRow ? wanted : Math.min(max, 2 * made);
+        resultWait().need(Purpose.of(oneRow, fillsPage), needed);
         throw NoRoomException.INSTANCE;
     }
 
-    private void awaitNeeded() {
-        post(() -> {
-            if (!patient) {
-                schedule(TimeUnit.MILLISECONDS.toNanos(ROOM_MILLIS_MAX), this::giveUpWaiting);
-            }
-            loop.shared.results.awaitNeeded(this, needed);
-        });
-    }
-
-    private void giveUpWaiting() {
-        if (!patient && loop.shared.results.giveUp(this, needed)) {
-            failed(
-                    new CqlException(
-                            ErrorCode.OVERLOADED,
-                            "The response needs more than %s bytes, and other responses are using that memory: read it in pages by setting the driver's page size (fetch size), add a LIMIT, or retry later"
-                                    .formatted(needed / 2)));
+    private ResultWait resultWait() {
+        if (resultWait == null) {
+            resultWait = new ResultWait(this, loop.shared.results, waits());
         }
+        return resultWait;
     }
 
     /// Any thread: runs again with the memory that [ResultMemory#awaitNeeded] has taken for it.
@@ -557,6 +559,7 @@ final class DeferredRequest implements RequestHandler.Completion, Recipient, Mea
     private void poolBody() {
         if (readerBody != null && readerBody.array() == body) {
             loop.shared.bodies.keep(readerBody);
+            readerBody = null; // a timer may still refer to this request
         }
     }
 

@@ -21,6 +21,7 @@ final class Handshake {
     private @Nullable BodyCompression compression;
     private boolean framed;
     private boolean throwsOnOverload;
+    private boolean readsAllPages;
 
     Handshake(Connection connection, LoopState loop) {
         this.connection = connection;
@@ -59,6 +60,11 @@ final class Handshake {
 
     boolean throwsOnOverload() {
         return throwsOnOverload;
+    }
+
+    /// Whether the client is one of Helenus's tools, whose heaps are sized for ordinary pages.
+    boolean readsAllPages() {
+        return readsAllPages;
     }
 
     /// Refuses a message that is out of order, or whose client has lost access.
@@ -106,6 +112,7 @@ final class Handshake {
         checkCqlVersion(options.get("CQL_VERSION"));
         BodyCompression asked = BodyCompression.asked(options.get("COMPRESSION"), requestVersion);
         throwsOnOverload = "1".equals(options.get("THROW_ON_OVERLOAD"));
+        readsAllPages = options.getOrDefault("APPLICATION_NAME", "").startsWith("Helenus ");
         startupOptions = Map.copyOf(options);
         version = requestVersion;
         login.begin(requestVersion, stream);

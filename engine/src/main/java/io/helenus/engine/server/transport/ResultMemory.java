@@ -19,6 +19,9 @@ import java.util.concurrent.atomic.AtomicLong;
 /// **Unpaged results** cannot end early, and several partial ones could deadlock. So none waits while it holds memory:
 /// it releases what it has, waits for twice that amount, and is built again.
 ///
+/// **First pages** grow and wait like unpaged results, because many applications read no other. They end early, with a
+/// warning, at the client's share or after a short wait.
+///
 /// **Shares.** A client may hold half of the memory, but never more than twice what remains free. So each further
 /// client gets some, however slowly the others read.
 final class ResultMemory {
@@ -125,7 +128,9 @@ final class ResultMemory {
 
     /// @return false if it has been let go on
     boolean giveUp(DeferredRequest request, long needed) {
-        return growing.remove(new Waiter(request, needed));
+        boolean wasWaiting = growing.remove(new Waiter(request, needed));
+        letGoOn(); // the next one may need less
+        return wasWaiting;
     }
 
     private void letGoOn() {

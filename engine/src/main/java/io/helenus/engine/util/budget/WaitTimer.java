@@ -48,6 +48,11 @@ public final class WaitTimer {
         return () -> switchTo(outer);
     }
 
+    /// The sum of the waits of one kind that have ended.
+    public long nanos(Delay delay) {
+        return nanos[delay.ordinal()];
+    }
+
     /// Attributes the waits that have ended.
     public void addTo(TimeSpent time) {
         for (Delay delay : Delay.values()) {

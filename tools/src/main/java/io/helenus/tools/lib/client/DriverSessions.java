@@ -48,7 +48,10 @@ public final class DriverSessions {
         overrides.accept(config);
         try {
             CqlSessionBuilder builder =
-                    CqlSession.builder().addContactPoint(node).withConfigLoader(config.build());
+                    CqlSession.builder()
+                            .withApplicationName("Helenus tools")
+                            .addContactPoint(node)
+                            .withConfigLoader(config.build());
             DriverSecurity.configure(
                     builder, security.username(), security.password(), security.tls());
             return builder.build();
