@@ -141,9 +141,9 @@ try_deb() {
 # The steps of the container file, with the data that the purge has left.
 try_container() {
   local steps user command
-  steps=$(sed -n 's/^RUN --mount=type=bind,target=\/packages //p' /packages/Dockerfile)
+  steps=$(sed -n 's/^RUN \(--mount=[^ ]* \)\?//p' /packages/Dockerfile)
   user=$(sed -n 's/^USER //p' /packages/Dockerfile)
-  read -r -a command <<<"$(sed -n 's/^CMD \[\(.*\)\]$/\1/p' /packages/Dockerfile | tr -d '",')"
+  read -r -a command <<<"$(sed -n 's/^\(ENTRYPOINT\|CMD\) \[\(.*\)\]$/\2/p' /packages/Dockerfile | tr '",\n' ' ')"
   [ -n "$steps" ] || fail 'the container file has no steps'
   echo 'path-exclude /usr/share/doc/*' >/etc/dpkg/dpkg.cfg.d/slim # as in the base image
   bash -euc "$steps" >/tmp/out 2>&1 || fail "$steps: $(cat /tmp/out)"

@@ -25,6 +25,7 @@ nav:
       - start/switching.md
       - start/cassandra-sstables.md
       - start/cassandra-yaml.md
+      - start/containers.md
       - start/cassandra-nodetool.md
   - CQL:
       - cql/index.md

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -74,10 +75,28 @@ public final class Settings extends SettingAccessors {
         ///
         /// @throws SettingsException if it cannot be read, or is no YAML
         public Builder file(Path file) {
+            return file(file, (_, _) -> Optional.empty());
+        }
+
+        /// Reads a part of a file.
+        ///
+        /// @param reasonToIgnore for the name and the value of a setting; empty if it applies
+        public Builder file(
+                Path file, BiFunction<String, String, Optional<String>> reasonToIgnore) {
             folder = file.toAbsolutePath().getParent();
             for (SettingsFile.Entry entry : SettingsFile.read(file, problems, notes)) {
-                put(entry);
+                reasonToIgnore
+                        .apply(entry.name(), entry.text())
+                        .ifPresentOrElse(
+                                reason -> notes.add(SettingNote.ignored(entry.name(), reason)),
+                                () -> put(entry));
             }
+            return this;
+        }
+
+        /// Names a `cassandra-rackdc.properties` that is not beside the settings file.
+        public Builder snitchFile(Path file) {
+            folder = file.toAbsolutePath().getParent();
             return this;
         }
 

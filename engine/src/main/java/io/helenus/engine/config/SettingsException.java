@@ -11,7 +11,7 @@ public final class SettingsException extends RuntimeException {
         this.problems = List.copyOf(problems);
     }
 
-    SettingsException(String problem) {
+    public SettingsException(String problem) {
         this(List.of(problem));
     }
 

@@ -15,7 +15,6 @@ import io.helenus.tools.lib.settings.NodeArguments;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Optional;
 
 /// `helenus config check`: shows how `helenus server` would read a settings file. Writes no file.
 public final class ConfigCommand implements Command {
@@ -45,7 +44,12 @@ public final class ConfigCommand implements Command {
         String file = parsed.operands().getFirst();
         Machine machine = Machine.ofProcess();
         Settings.Builder builder =
-                NodeArguments.builder(parsed, machine, context.variables(), Optional.of(file));
+                NodeArguments.toCheck(
+                        parsed,
+                        machine,
+                        context.variables(),
+                        file,
+                        context.configuration("helenus.yaml"));
         PrintWriter out =
                 new EscapingWriter(new PrintWriter(context.out(), true, StandardCharsets.UTF_8));
         CheckReport report = new CheckReport(out);

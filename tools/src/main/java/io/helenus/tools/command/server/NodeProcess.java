@@ -5,6 +5,7 @@ import io.helenus.engine.Helenus;
 import io.helenus.engine.config.Machine;
 import io.helenus.engine.config.SettingNote;
 import io.helenus.engine.config.Settings;
+import io.helenus.engine.schema.SchemaNames;
 import io.helenus.sstable.codec.ZstdLibrary;
 import io.helenus.tools.lib.cli.Command;
 import io.helenus.tools.lib.cli.Context;
@@ -154,13 +155,22 @@ final class NodeProcess implements AutoCloseable {
     }
 
     /// Where a client on this machine can connect.
-    private static InetAddress reachable(InetSocketAddress address) {
+    static InetAddress reachable(InetSocketAddress address) {
         InetAddress bound = address.getAddress();
         return bound.isAnyLocalAddress() ? InetAddress.getLoopbackAddress() : bound;
     }
 
     Optional<InetSocketAddress> address() {
         return node.nativeAddress();
+    }
+
+    boolean hasUserKeyspaces() {
+        return node
+                .session()
+                .execute("SELECT keyspace_name FROM system_schema.keyspaces")
+                .rows()
+                .stream()
+                .anyMatch(row -> !SchemaNames.isSystem(String.valueOf(row.get("keyspace_name"))));
     }
 
     /// The line that says that the node answers.

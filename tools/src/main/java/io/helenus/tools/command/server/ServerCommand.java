@@ -8,6 +8,7 @@ import io.helenus.tools.lib.cli.Command;
 import io.helenus.tools.lib.cli.Context;
 import io.helenus.tools.lib.cli.StartFailure;
 import io.helenus.tools.lib.cli.UsageException;
+import io.helenus.tools.lib.settings.ContainerVariables;
 import io.helenus.tools.lib.settings.NodeArguments;
 import java.io.IOException;
 import java.time.Instant;
@@ -38,6 +39,21 @@ public final class ServerCommand implements Command {
                         context.variables(),
                         context.configuration("helenus.yaml"));
         try (NodeProcess node = NodeProcess.start(settings, context)) {
+            if (ContainerVariables.isEnabled(context.variables())) {
+                new InitScripts(node, settings, context).run();
+                // Testcontainers and many scripts wait for these lines of Cassandra's log.
+                node.address()
+                        .ifPresent(address ->
+                                context.out()
+                                        .printf(
+                                                "Starting listening for CQL clients on /%s:%s (%s)...%n",
+                                                address.getAddress().getHostAddress(),
+                                                address.getPort(),
+                                                settings.clientTls().isEnabled()
+                                                        ? "encrypted"
+                                                        : "unencrypted"));
+                context.out().println("Startup complete");
+            }
             context.out().println(node.readyLine(Instant.now()));
             context.out().flush();
             tellReady(context);

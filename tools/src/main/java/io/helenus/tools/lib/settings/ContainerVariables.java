@@ -46,6 +46,10 @@ public final class ContainerVariables {
 
     private ContainerVariables() {}
 
+    public static boolean isEnabled(Map<String, String> variables) {
+        return Boolean.parseBoolean(variables.get(ENABLED));
+    }
+
     /// @param file the settings file that the builder has read
     /// @param ownAddress the address that `auto` stands for
     public static void apply(
@@ -53,7 +57,7 @@ public final class ContainerVariables {
             Map<String, String> variables,
             Optional<Path> file,
             Supplier<InetAddress> ownAddress) {
-        if (!Boolean.parseBoolean(variables.get(ENABLED))) {
+        if (!isEnabled(variables)) {
             return;
         }
         if (isStock(builder, LISTEN_ADDRESS)) {
@@ -106,6 +110,7 @@ public final class ContainerVariables {
                 given.put(variable, value.strip());
             }
         });
+        given.remove(ContainerMounts.DIRECTORY_VARIABLE);
         return given;
     }
 

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /// The options of the commands that start a node, and the resulting settings. They are applied in this order: the
-/// settings file, the container's variables, `--set`, and the dedicated options.
+/// settings file, the container's files, variables and properties, `--set`, and the dedicated options.
 public final class NodeArguments {
     private static final String DATA_VARIABLE = "HELENUS_DATA";
     private static final String DATA_SETTING = "data_file_directories";
@@ -85,26 +85,72 @@ public final class NodeArguments {
             Map<String, String> variables,
             Optional<Path> defaultConfig)
             throws UsageException {
-        Optional<String> file =
-                parsed.value("--config").or(() -> defaultConfig.map(Path::toString));
+
         try {
-            return builder(parsed, machine, variables, file).build();
+            return builder(parsed, machine, variables, parsed.value("--config"), defaultConfig)
+                    .build();
         } catch (SettingsException e) {
             throw new UsageException(String.valueOf(e.getMessage()));
         }
     }
 
-    /// Collects the settings without validating them.
+    /// Collects the settings of a file without validating them. A container's mounted file is read as its node reads it.
     ///
     /// @throws UsageException if the file cannot be read or is not YAML
-    public static Settings.Builder builder(
-            Parsed parsed, Machine machine, Map<String, String> variables, Optional<String> file)
+    public static Settings.Builder toCheck(
+            Parsed parsed,
+            Machine machine,
+            Map<String, String> variables,
+            String file,
+            Optional<Path> defaultConfig)
+            throws UsageException {
+        boolean isMounted =
+                ContainerVariables.isEnabled(variables) && mounts(variables).isYaml(Path.of(file));
+        return builder(
+                parsed,
+                machine,
+                variables,
+                isMounted ? Optional.empty() : Optional.of(file),
+                defaultConfig);
+    }
+
+    private static ContainerMounts mounts(Map<String, String> variables) {
+        return ContainerMounts.of(variables, new CassandraProperties(variables));
+    }
+
+    /// @param file that the builder has read
+    /// @param isChosen whether the command line has named it
+    private static void applyContainer(
+            Settings.Builder builder,
+            Map<String, String> variables,
+            Optional<Path> file,
+            boolean isChosen) {
+        ContainerMounts mounts = mounts(variables);
+        if (isChosen && mounts.hasYaml() && !mounts.isYaml(file.orElseThrow())) {
+            throw new SettingsException(
+                    "%s would be ignored, because the command names %s; use one of them"
+                            .formatted(mounts.yaml(), file.orElseThrow()));
+        }
+        Optional<Path> last = !isChosen && mounts.read(builder) ? Optional.of(mounts.yaml()) : file;
+        ContainerMounts.chooseVolume(builder, Path.of("/"));
+        ContainerVariables.apply(builder, variables, last, HostAddresses::ofContainer);
+        new CassandraProperties(variables).apply(builder);
+    }
+
+    private static Settings.Builder builder(
+            Parsed parsed,
+            Machine machine,
+            Map<String, String> variables,
+            Optional<String> file,
+            Optional<Path> defaultConfig)
             throws UsageException {
         Settings.Builder builder = Settings.builder(machine);
         try {
-            Optional<Path> path = file.map(Path::of);
+            Optional<Path> path = file.map(Path::of).or(() -> defaultConfig);
             path.ifPresent(builder::file);
-            ContainerVariables.apply(builder, variables, path, HostAddresses::ofContainer);
+            if (ContainerVariables.isEnabled(variables)) {
+                applyContainer(builder, variables, path, file.isPresent());
+            }
         } catch (SettingsException | InvalidPathException e) {
             throw new UsageException(String.valueOf(e.getMessage()));
         }
