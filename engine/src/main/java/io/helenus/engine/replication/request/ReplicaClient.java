@@ -307,12 +307,16 @@ public final class ReplicaClient {
             ResponseHandler handler) {
         if (origin == WriteOrigin.CLIENT) {
             write(to, payload, timeoutNanos, sampled(to, payload, handler));
-        } else if (messenger.versionOf(to.endpoint()) < MessagingVersion.V4) {
+        } else if (!knowsOrigins(to)) {
             write(to, payload, timeoutNanos, handler);
         } else {
             ByteBuffer marked = WritePayload.withOrigin(payload, origin.code());
             request(to.endpoint(), Verb.WRITE, MessagingVersion.V4, marked, timeoutNanos, handler);
         }
+    }
+
+    private boolean knowsOrigins(ReplicaNode node) {
+        return messenger.versionOf(node.endpoint()) >= MessagingVersion.V4;
     }
 
     private ResponseHandler sampled(ReplicaNode to, ByteBuffer write, ResponseHandler handler) {
@@ -324,9 +328,14 @@ public final class ReplicaClient {
     ///
     /// @param to is put in another order
     public void write(
-            List<ReplicaNode> to, ByteBuffer payload, long timeoutNanos, ResponseHandler handler) {
-        if (to.size() == 1) {
-            write(to.getFirst(), payload, WriteOrigin.CLIENT, timeoutNanos, handler);
+            List<ReplicaNode> to,
+            ByteBuffer payload,
+            WriteOrigin origin,
+            long timeoutNanos,
+            ResponseHandler handler) {
+        if (to.size() == 1
+                || (origin != WriteOrigin.CLIENT && !to.stream().allMatch(this::knowsOrigins))) {
+            to.forEach(node -> write(node, payload, origin, timeoutNanos, handler));
             return;
         }
         long now = lateAnswers.nanoTime();
@@ -337,7 +346,19 @@ public final class ReplicaClient {
         }
         // The other replicas are not sampled, because they would be blamed for the forwarder.
         ForwardedRequest request =
-                forward(endpoints, payload, timeoutNanos, sampled(to.getFirst(), payload, handler));
+                origin == WriteOrigin.CLIENT
+                        ? forward(
+                                endpoints,
+                                payload,
+                                timeoutNanos,
+                                sampled(to.getFirst(), payload, handler))
+                        : messenger.requestByWayOfFirst(
+                                endpoints,
+                                Verb.WRITE,
+                                MessagingVersion.V4,
+                                WritePayload.withOrigin(payload, origin.code()),
+                                timeoutNanos,
+                                handler);
         SpeculativeRetryTimer.Retryable bypass = request::sendDirectly;
         request.whenEnded(lateAnswers.watch(bypass, now, timeoutNanos / FORWARDING_DIVISOR)::end);
     }

@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 /// An overloaded replica rejects the write. While the client still waits, the write is sent again after a delay. The
 /// client's request stays in flight meanwhile, which is what slows the client down.
 public final class WriteRound implements ResponseHandler {
-    /// Hears how it ended: once, on any thread, perhaps within [WriteRound#begin].
+    /// Receives the outcome of a round: once, on any thread, perhaps within [WriteRound#begin].
     public interface Listener {
         void written();
 
@@ -50,17 +50,17 @@ public final class WriteRound implements ResponseHandler {
         /// This node has refused to store the counter shard that it leads, so no node has it. [#failed] follows.
         default void declined() {}
 
-        /// After that, though perhaps before the thread that tells it has done so: every replica has taken it, or it is
-        /// kept for those that have not as far as it can be.
+        /// Every replica has acknowledged the write or, where possible, has a hint. Another thread may still be reporting
+        /// the outcome.
         ///
-        /// @param isEnough whether the level is met, and no hint that was waited for is lost to a disk error
-        default void settled(boolean isEnough) {}
+        /// @param isLevelMet whether the level is met, and no hint that was waited for is lost to a disk error
+        default void settled(boolean isLevelMet) {}
     }
 
     private static final long RESEND_NANOS_MIN = 10_000_000;
     private static final long RESEND_NANOS_MAX = 200_000_000;
 
-    private final ReplicaClient calls;
+    private final ReplicaClient client;
     private final ReplicaSet replicas;
     private final ConsistencyLevel level;
     private final WriteType type;
@@ -69,17 +69,17 @@ public final class WriteRound implements ResponseHandler {
     private final long begunNanos;
     private final long deadlineNanos;
     private final long epoch;
-    private final SloppyQuorumSubstitutes standIns;
+    private final SloppyQuorumSubstitutes substitutes;
     private final int required;
     private final Listener listener;
     private long begunMillis; // constant once the round has begun
-    private final @Nullable Map<String, Integer> quorums; // still missing, for EACH_QUORUM
+    private final @Nullable Map<String, Integer> missingByDatacenter; // for EACH_QUORUM
     private final Map<ReplicaNode, RuntimeException> failures = new LinkedHashMap<>();
-    private int taken; // guarded by this, as what stands above and below
-    private int open;
-    private int openCounted; // of these, those that the level counts
+    private int acknowledgements; // guarded by this, like the maps above and the fields below
+    private int outstanding;
+    private int outstandingCounted; // those that the consistency level counts
     private boolean hasLastingCopy; // on a replica that is not outgoing
-    private boolean isOver;
+    private boolean hasOutcome;
     private boolean isWritten;
     private boolean isHintLost;
     private byte @Nullable [] syncedPayload;
@@ -92,7 +92,7 @@ public final class WriteRound implements ResponseHandler {
     /// @param graceSeconds of its tables, the shortest
     /// @throws CqlException.Unavailable if too few replicas are up; nothing is tried then
     public WriteRound(
-            ReplicaClient calls,
+            ReplicaClient client,
             KeyspaceReplicas keyspace,
             ReplicaSet replicas,
             ConsistencyLevel level,
@@ -101,27 +101,27 @@ public final class WriteRound implements ResponseHandler {
             int graceSeconds,
             long timeoutNanos,
             Listener listener) {
-        this.calls = calls;
+        this.client = client;
         this.replicas = replicas;
         this.level = level;
         this.type = type;
         this.payload = payload;
         this.graceSeconds = graceSeconds;
-        begunNanos = calls.admission().nanoTime();
+        begunNanos = client.admission().nanoTime();
         deadlineNanos = begunNanos + timeoutNanos;
-        epoch = calls.epoch();
+        epoch = client.epoch();
         this.listener = listener;
-        begunMillis = calls.nowMillis();
-        standIns =
-                mayBeKeptElsewhere(type)
+        begunMillis = client.nowMillis();
+        substitutes =
+                allowsSloppyQuorum(type)
                         ? SloppyQuorumSubstitutes.of(replicas)
                         : SloppyQuorumSubstitutes.NONE;
-        int asked = keyspace.requireAliveForWrite(replicas, level, standIns);
-        // At ANY hints count, so nobody has to be up; but what one node has that is about to go
-        // would be lost.
-        required = level == ConsistencyLevel.ANY ? asked + replicas.pending(level) : asked;
-        Map<String, Integer> wanted = keyspace.quorumsForWrite(replicas, level);
-        quorums = wanted == null ? null : new HashMap<>(wanted);
+        int blockFor = keyspace.requireAliveForWrite(replicas, level, substitutes);
+        // At ANY hints count, so no replica has to be up. Pending replicas are still required,
+        // because a copy on an outgoing replica alone would be lost.
+        required = level == ConsistencyLevel.ANY ? blockFor + replicas.pending(level) : blockFor;
+        Map<String, Integer> quorumSizes = keyspace.quorumsForWrite(replicas, level);
+        missingByDatacenter = quorumSizes == null ? null : new HashMap<>(quorumSizes);
     }
 
     /// Gives the hints of a replayed write the age of the original. To be called before the round begins.
@@ -135,26 +135,26 @@ public final class WriteRound implements ResponseHandler {
         storesHints = false;
     }
 
-    /// What is decided, and what is counted, has to be known to the replicas themselves.
-    private static boolean mayBeKeptElsewhere(WriteType type) {
+    /// LWTs and counter updates must reach the replicas themselves.
+    private static boolean allowsSloppyQuorum(WriteType type) {
         return type == WriteType.SIMPLE
                 || type == WriteType.UNLOGGED_BATCH
                 || type == WriteType.BATCH;
     }
 
-    /// Begins it as a write that no client has sent.
+    /// Begins a write that no client has sent.
     void begin(WriteOrigin from) {
         origin = from;
         begin();
     }
 
-    /// Begins it as a write that one node has already stored, which counts if it is still a replica.
+    /// Begins a write that one node has already stored, which counts if it is still a replica.
     void beginAfter(@Nullable ReplicaNode storedBy) {
         leader = storedBy;
         begin();
     }
 
-    /// Begins it without another replica that may be applying it already. The round is not settled before [#include].
+    /// Begins without a remote replica that may be applying the write already. The round is not settled before [#include].
     public void beginWithout(ReplicaNode node) {
         omitted = node;
         begin();
@@ -164,42 +164,42 @@ public final class WriteRound implements ResponseHandler {
     public void include(ReplicaNode node, boolean hasApplied) {
         long left = nanosLeft();
         if (hasApplied) {
-            taken(node);
-        } else if (left > 0 && node.isUp() && calls.epoch() == epoch) {
-            calls.write(node, ByteBuffer.wrap(payload), origin, left, this);
+            onAcknowledged(node);
+        } else if (left > 0 && node.isUp() && client.epoch() == epoch) {
+            client.write(node, ByteBuffer.wrap(payload), origin, left, this);
         } else {
-            missed(node, null);
+            onMissed(node, null);
         }
     }
 
-    /// Sends it. Others first: they need longer. But a count goes on from what this node has of it, so that has to be
-    /// here, and to stay, before anybody else sees it.
+    /// Sends the write, first to the remote replicas because they take longer. A counter shard is stored locally first,
+    /// because the leader computes the next increment from its own copy.
     public void begin() {
         int count = replicas.writes();
         synchronized (this) {
-            open = count;
+            outstanding = count;
             for (int i = 0; i < count; i++) {
-                openCounted += replicas.write(i).countsFor(level) ? 1 : 0;
+                outstandingCounted += replicas.write(i).countsFor(level) ? 1 : 0;
             }
         }
         ReplicaNode self = self();
         if (self == null) {
-            writeToOthers(nanosLeft());
+            writeToRemoteReplicas(nanosLeft());
         } else if (type == WriteType.COUNTER) {
-            calls.admission().write(new HereFirst(self));
+            client.admission().write(new CounterLeaderWrite(self));
         } else {
             long left = nanosLeft();
-            writeToOthers(left);
+            writeToRemoteReplicas(left);
             if (left > 0) {
-                calls.admission().write(new Here(self));
+                client.admission().write(new LocalWrite(self));
             } else {
-                missed(self, null);
+                onMissed(self, null);
             }
         }
     }
 
     private long nanosLeft() {
-        return deadlineNanos - calls.admission().nanoTime();
+        return deadlineNanos - client.admission().nanoTime();
     }
 
     private @Nullable ReplicaNode self() {
@@ -211,76 +211,81 @@ public final class WriteRound implements ResponseHandler {
         return null;
     }
 
-    private void writeToOthers(long timeoutNanos) {
+    private void writeToRemoteReplicas(long timeoutNanos) {
         ByteBuffer bytes = ByteBuffer.wrap(payload);
-        Map<String, List<ReplicaNode>> faraway = null;
+        Map<String, List<ReplicaNode>> byRemoteDatacenter = null;
         for (int i = 0; i < replicas.writes(); i++) {
             ReplicaNode node = replicas.write(i);
             if (node.equals(leader)) {
-                taken(node);
+                onAcknowledged(node);
                 continue;
             }
             if (node.isSelf() || node.equals(omitted)) {
                 continue;
             }
-            ReplicaNode standIn = standIns.of(node);
+            ReplicaNode substitute = substitutes.of(node);
             if (timeoutNanos <= 0) {
-                missed(node, null);
-            } else if (standIn != null) {
+                onMissed(node, null);
+            } else if (substitute != null) {
                 // A replay deletes its durable copy, so the substitute has to fsync the hint.
-                calls.keepAt(
-                        standIn,
+                client.keepAt(
+                        substitute,
                         node,
                         origin == WriteOrigin.HINT ? syncedPayload() : payload,
                         begunMillis,
                         graceSeconds,
                         timeoutNanos,
-                        new Kept(node));
+                        new SubstituteHint(node));
             } else if (!node.isUp()) {
-                missed(node, null);
-            } else if (node.isInLocalDatacenter() || origin != WriteOrigin.CLIENT) {
-                calls.write(node, bytes, origin, timeoutNanos, this);
+                onMissed(node, null);
+            } else if (node.isInLocalDatacenter()) {
+                client.write(node, bytes, origin, timeoutNanos, this);
             } else {
-                faraway = faraway == null ? new LinkedHashMap<>() : faraway;
-                faraway.computeIfAbsent(node.datacenter(), _ -> new ArrayList<>()).add(node);
+                byRemoteDatacenter =
+                        byRemoteDatacenter == null ? new LinkedHashMap<>() : byRemoteDatacenter;
+                byRemoteDatacenter
+                        .computeIfAbsent(node.datacenter(), _ -> new ArrayList<>())
+                        .add(node);
             }
         }
-        if (faraway != null) { // one message for each data centre
-            faraway.values().forEach(nodes -> calls.write(nodes, bytes, timeoutNanos, this));
+        if (byRemoteDatacenter != null) { // one message for each data centre
+            byRemoteDatacenter
+                    .values()
+                    .forEach(nodes -> client.write(nodes, bytes, origin, timeoutNanos, this));
         }
     }
 
-    /// Another node keeps the write for a replica.
-    private final class Kept implements ResponseHandler {
+    /// Handles the response of a sloppy quorum's substitute, which stores a hint for a replica that is down.
+    private final class SubstituteHint implements ResponseHandler {
         private final ReplicaNode replica;
 
-        Kept(ReplicaNode replica) {
+        SubstituteHint(ReplicaNode replica) {
             this.replica = replica;
         }
 
         @Override
         public void onResponse(Endpoint from, Message response) {
-            taken(replica);
+            onAcknowledged(replica);
         }
 
         @Override
         public void onFailure(Endpoint from, RequestFailure failure) {
-            missed(replica, null);
+            onMissed(replica, null);
         }
     }
 
     /// The write to the local replica.
-    private class Here extends ReplicaTask implements WriteCallback {
+    private class LocalWrite extends ReplicaTask implements WriteCallback {
         final ReplicaNode self;
 
-        Here(ReplicaNode self) {
+        LocalWrite(ReplicaNode self) {
             super(WriteRound.this.deadlineNanos);
             this.self = self;
         }
 
         @Override
         public void start() {
-            calls.localWrites().apply(payload, origin, this);
+            client.localWrites().apply(payload, origin, this);
         }
 
         @Override
@@ -295,61 +300,63 @@ public final class WriteRound implements ResponseHandler {
 
         @Override
         public void rejected() {
-            resendLater(() -> calls.admission().write(new Here(self)), this::timedOut);
+            resendLater(() -> client.admission().write(new LocalWrite(self)), this::timedOut);
         }
 
         @Override
         public void timedOut() {
-            missed(self, null);
+            onMissed(self, null);
         }
 
         @Override
         public void applied() {
             if (finish()) {
-                taken(self);
+                onAcknowledged(self);
             }
         }
 
         @Override
         public void failed(Throwable failure) {
-            calls.admission().noteFailure(failure);
+            client.admission().noteFailure(failure);
             if (finish()) {
-                missed(self, ReplicaFailedException.of(failure));
+                onMissed(self, ReplicaFailedException.of(failure));
             }
         }
     }
 
     /// The leader's write of a counter shard. The other replicas get the shard after that, or not at all.
-    private final class HereFirst extends Here {
-        HereFirst(ReplicaNode self) {
+    private final class CounterLeaderWrite extends LocalWrite {
+        CounterLeaderWrite(ReplicaNode self) {
             super(self);
         }
 
         @Override
         public void rejected() {
-            resendLater(() -> calls.admission().write(new HereFirst(self)), () -> abort(null));
+            resendLater(
+                    () -> client.admission().write(new CounterLeaderWrite(self)),
+                    () -> abort(null));
         }
 
         @Override
         public void timedOut() {
             // Ending the round would release the partition lock while the shard may still be
-            // applied. The increment has a deadline of its own, which answers the client.
+            // applied. The increment has a deadline of its own, which ends the request.
         }
 
         @Override
         public void applied() {
             boolean isInTime = finish();
-            writeToOthers(nanosLeft());
+            writeToRemoteReplicas(nanosLeft());
             if (isInTime) {
-                taken(self);
+                onAcknowledged(self);
             } else {
-                missed(self, null);
+                onMissed(self, null);
             }
         }
 
         @Override
         public void failed(Throwable failure) {
-            calls.admission().noteFailure(failure);
+            client.admission().noteFailure(failure);
             boolean _ = finish();
             if (isRefusal(failure)) {
                 listener.declined();
@@ -359,40 +366,40 @@ public final class WriteRound implements ResponseHandler {
 
         private void abort(@Nullable RuntimeException failure) {
             synchronized (WriteRound.this) {
-                open = 1;
-                openCounted = 1;
+                outstanding = 1;
+                outstandingCounted = 1;
             }
-            missed(self, failure);
+            onMissed(self, failure);
         }
     }
 
     /// Retries after a rejection, with a delay that grows with the time waited. Gives up once the client has its response,
     /// because no budget covers the payload then, and at a new epoch, which would vouch for replicas chosen before it.
     private void resendLater(Runnable resend, Runnable giveUp) {
-        long now = calls.admission().nanoTime();
+        long now = client.admission().nanoTime();
         long delay = Math.clamp(now - begunNanos, RESEND_NANOS_MIN, RESEND_NANOS_MAX);
-        if (isOver() || now + delay - deadlineNanos >= 0) {
+        if (hasOutcome() || now + delay - deadlineNanos >= 0) {
             giveUp.run();
             return;
         }
-        calls.admission()
+        client.admission()
                 .timer()
                 .after(
                         delay,
                         () -> {
-                            boolean isWanted =
-                                    !isOver() && nanosLeft() > 0 && calls.epoch() == epoch;
-                            (isWanted ? resend : giveUp).run();
+                            boolean isNeeded =
+                                    !hasOutcome() && nanosLeft() > 0 && client.epoch() == epoch;
+                            (isNeeded ? resend : giveUp).run();
                         });
     }
 
-    private synchronized boolean isOver() {
-        return isOver;
+    private synchronized boolean hasOutcome() {
+        return hasOutcome;
     }
 
     @Override
     public void onResponse(Endpoint from, Message response) {
-        taken(node(from));
+        onAcknowledged(node(from));
     }
 
     @Override
@@ -400,10 +407,10 @@ public final class WriteRound implements ResponseHandler {
         ReplicaNode node = node(from);
         if (failure.reason() == RequestFailure.Reason.REMOTE_OVERLOADED) {
             resendLater(
-                    () -> calls.write(node, ByteBuffer.wrap(payload), origin, nanosLeft(), this),
-                    () -> missed(node, null));
+                    () -> client.write(node, ByteBuffer.wrap(payload), origin, nanosLeft(), this),
+                    () -> onMissed(node, null));
         } else {
-            missed(node, ReplicaFailedException.of(failure));
+            onMissed(node, ReplicaFailedException.of(failure));
         }
     }
 
@@ -416,33 +423,33 @@ public final class WriteRound implements ResponseHandler {
         throw new IllegalStateException(endpoint + " was not written to");
     }
 
-    private void taken(ReplicaNode node) {
+    private void onAcknowledged(ReplicaNode node) {
         listener.acknowledgedBy(node);
-        boolean isDone;
+        boolean hasSucceeded;
         boolean isLast;
         synchronized (this) {
-            isLast = --open == 0;
+            isLast = --outstanding == 0;
             hasLastingCopy |= !replicas.isOutgoing(node);
             if (node.countsFor(level)) {
-                openCounted--;
-                taken++;
-                if (quorums != null) {
-                    quorums.computeIfPresent(
+                outstandingCounted--;
+                acknowledgements++;
+                if (missingByDatacenter != null) {
+                    missingByDatacenter.computeIfPresent(
                             node.datacenter(), (_, left) -> left > 1 ? left - 1 : null);
                 }
             }
-            isDone = !isOver && isEnough();
-            isOver |= isDone;
-            isWritten |= isDone;
+            hasSucceeded = !hasOutcome && isLevelMet();
+            hasOutcome |= hasSucceeded;
+            isWritten |= hasSucceeded;
         }
-        end(isDone, isLast);
+        report(hasSucceeded, isLast);
     }
 
-    private void end(boolean isDone, boolean isLast) {
-        if (isDone) {
+    private void report(boolean hasSucceeded, boolean isLast) {
+        if (hasSucceeded) {
             listener.written();
         } else {
-            endIfNoneIsLeft();
+            failIfLevelUnreachable();
         }
         if (isLast) {
             listener.settled(isWritten());
@@ -454,35 +461,38 @@ public final class WriteRound implements ResponseHandler {
     }
 
     /// Guarded by the caller.
-    private boolean isEnough() {
-        return hasLastingCopy && (quorums == null ? taken >= required : quorums.isEmpty());
+    private boolean isLevelMet() {
+        return hasLastingCopy
+                && (missingByDatacenter == null
+                        ? acknowledgements >= required
+                        : missingByDatacenter.isEmpty());
     }
 
-    /// @param failure null if it said nothing
-    private void missed(ReplicaNode node, @Nullable RuntimeException failure) {
-        boolean mayCount = level == ConsistencyLevel.ANY;
-        boolean isBeingKept =
+    /// @param failure null if the replica has not responded
+    private void onMissed(ReplicaNode node, @Nullable RuntimeException failure) {
+        boolean hintCounts = level == ConsistencyLevel.ANY;
+        boolean isHintQueued =
                 storesHints
                         && needsHint(node, failure)
-                        && calls.keep(
+                        && client.keep(
                                 node,
                                 hintPayload(),
                                 begunMillis,
                                 graceSeconds,
-                                mayCount ? this::hintStored : null);
+                                hintCounts ? this::hintStored : null);
         boolean isLast;
         synchronized (this) {
             if (failure != null) {
                 failures.put(node, failure);
             }
             isHintLost |= !storesHints && !node.isSelf();
-            if (mayCount && isBeingKept) {
-                return; // it is open until the write is on a disk here
+            if (hintCounts && isHintQueued) {
+                return; // the replica stays outstanding until its hint is stored
             }
-            isLast = --open == 0;
-            openCounted -= node.countsFor(level) ? 1 : 0;
+            isLast = --outstanding == 0;
+            outstandingCounted -= node.countsFor(level) ? 1 : 0;
         }
-        end(false, isLast);
+        report(false, isLast);
     }
 
     /// At `ANY` the hint may be the only copy, so its replica has to fsync the write before the hint is deleted.
@@ -516,44 +526,45 @@ public final class WriteRound implements ResponseHandler {
 
     /// A hint that is a client write's only copy is fsynced before it counts. A replay does that for all its hints.
     private void hintStored(boolean isStored) {
-        if (isStored && origin == WriteOrigin.CLIENT && !isOver()) {
+        if (isStored && origin == WriteOrigin.CLIENT && !hasOutcome()) {
             Callbacks.whenComplete(
-                    calls.forceKept(begunNanos),
-                    (isSynced, failure) -> kept(failure == null && isSynced));
+                    client.forceKept(begunNanos),
+                    (isSynced, failure) -> countHint(failure == null && isSynced));
         } else {
-            kept(isStored);
+            countHint(isStored);
         }
     }
 
-    /// At ANY, what is kept for a replica counts as if that had it.
-    private void kept(boolean isKept) {
-        boolean isDone;
+    /// At `ANY`, a stored hint counts as its replica's acknowledgement.
+    private void countHint(boolean isStored) {
+        boolean hasSucceeded;
         boolean isLast;
         synchronized (this) {
-            isLast = --open == 0;
-            openCounted--;
-            isHintLost |= !isKept;
-            isDone = !isOver && isKept;
-            isOver |= isDone;
-            isWritten |= isDone;
+            isLast = --outstanding == 0;
+            outstandingCounted--;
+            isHintLost |= !isStored;
+            hasSucceeded = !hasOutcome && isStored;
+            hasOutcome |= hasSucceeded;
+            isWritten |= hasSucceeded;
         }
-        end(isDone, isLast);
+        report(hasSucceeded, isLast);
     }
 
-    private void endIfNoneIsLeft() {
+    private void failIfLevelUnreachable() {
         CqlException failure;
         synchronized (this) {
-            boolean isHopeless = !failures.isEmpty() && taken + openCounted < required;
-            if (isOver || open > 0 && !isHopeless) {
+            boolean isUnreachable =
+                    !failures.isEmpty() && acknowledgements + outstandingCounted < required;
+            if (hasOutcome || outstanding > 0 && !isUnreachable) {
                 return;
             }
-            isOver = true;
-            // At EACH_QUORUM, what one data centre has more makes up for nothing.
-            int received = Math.min(taken, required - 1);
+            hasOutcome = true;
+            // At EACH_QUORUM, a surplus in one data centre does not count for another.
+            int received = Math.min(acknowledgements, required - 1);
             failure =
                     failures.isEmpty()
-                            ? calls.failures().writeTimeout(level, type, received, required)
-                            : calls.failures()
+                            ? client.failures().writeTimeout(level, type, received, required)
+                            : client.failures()
                                     .writeFailure(level, type, received, required, failures);
         }
         listener.failed(failure);

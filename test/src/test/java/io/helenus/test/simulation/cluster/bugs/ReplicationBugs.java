@@ -23,8 +23,8 @@ final class ReplicationBugs {
                             100049,
                             DIVERGENT + " hot-rows",
                             "replication/write/WriteRound.java",
-                            "taken++;",
-                            "taken += 2;"),
+                            "acknowledgements++;",
+                            "acknowledgements += 2;"),
                     KnownBug.of(
                             "a replica omits rows that differ from the hash",
                             100049,
@@ -80,8 +80,8 @@ final class ReplicationBugs {
                             NO_OUTAGE
                                     + " plain three-replicas lossy-writes !no-hints !short-hint-window !short-grace",
                             "replication/write/WriteRound.java",
-                            "needsHint(node, failure) && calls.keep(",
-                            "needsHint(node, failure) && failure != null && calls.keep("),
+                            "needsHint(node, failure) && client.keep(",
+                            "needsHint(node, failure) && failure != null && client.keep("),
                     KnownBug.of(
                             "a hint outlives the truncation of its table",
                             100226,
