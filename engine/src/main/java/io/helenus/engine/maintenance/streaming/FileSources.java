@@ -3,6 +3,7 @@ package io.helenus.engine.maintenance.streaming;
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.health.Capability;
+import io.helenus.engine.cluster.messaging.Distance;
 import io.helenus.engine.maintenance.streaming.RangeFetch.Part;
 import io.helenus.gossip.ring.TokenRange;
 import java.util.ArrayList;
@@ -16,7 +17,8 @@ import java.util.Set;
 import java.util.UUID;
 
 /// Chooses, for each range with several sources, the one that sends SSTables: preferably one in this data centre, then
-/// one that can send files, then the one with the least to send so far. The same input gives the same choice.
+/// one that can send files, then one in this rack, then the one with the least to send so far. The same input
+/// gives the same choice.
 final class FileSources {
     /// The ranges of one keyspace whose SSTables come from one source.
     record Assignment(UUID source, List<Part> parts) {}
@@ -27,7 +29,7 @@ final class FileSources {
 
     static List<Assignment> assign(Transfers transfers, List<Part> parts) {
         ClusterState state = transfers.environment().cluster().state();
-        String local = datacenter(state, transfers.environment().cluster().hostId());
+        UUID self = transfers.environment().cluster().hostId();
         Set<UUID> impaired =
                 transfers.environment().health().lacking(state, Capability.SEND_SSTABLES).keySet();
         Map<Key, Double> shares = new HashMap<>(); // never iterated
@@ -35,9 +37,11 @@ final class FileSources {
         for (Part part : parts) {
             String keyspace = part.keyspace().name();
             Comparator<UUID> preference =
-                    Comparator.comparing((UUID id) -> !datacenter(state, id).equals(local))
+                    Comparator.comparing((UUID id) ->
+                                    distance(state, self, id).compareTo(Distance.OTHER_RACK) > 0)
                             .thenComparing(
                                     id -> !transfers.streamsFiles(id) || impaired.contains(id))
+                            .thenComparing(id -> distance(state, self, id))
                             .thenComparing(id -> shares.getOrDefault(new Key(keyspace, id), 0.0))
                             .thenComparing(Comparator.naturalOrder());
             Map<Key, List<TokenRange>> ofPart = new LinkedHashMap<>();
@@ -61,8 +65,11 @@ final class FileSources {
                 .toList();
     }
 
-    private static String datacenter(ClusterState state, UUID hostId) {
-        ClusterNode node = state.node(hostId);
-        return node == null ? "" : node.location().dataCenter();
+    private static Distance distance(ClusterState state, UUID self, UUID source) {
+        ClusterNode local = state.node(self);
+        ClusterNode remote = state.node(source);
+        return local == null || remote == null
+                ? Distance.UNKNOWN
+                : Distance.between(local.location(), remote.location());
     }
 }

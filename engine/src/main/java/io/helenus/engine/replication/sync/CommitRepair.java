@@ -36,7 +36,7 @@ public record CommitRepair(ReplicaSync sync, MonotonicClock nanoTime) implements
         try {
             SyncSession session =
                     sync.begin(replicas.stream().map(node -> node.member().hostId()).toList());
-            RowExchange exchange = sync.exchange(table.id(), replicas, ranges(mutations));
+            RowExchange exchange = sync.exchange(table.id(), replicas, replicas, ranges(mutations));
             while (exchange.hasNext()) {
                 if (isCancelled.getAsBoolean()) {
                     return false;

@@ -105,11 +105,13 @@ public final class ReplicaSync {
         copy(table, ranges, nodes, (_, mutation) -> mutation, pace);
     }
 
-    /// Begins to make key ranges equal on some replicas, without comparing digests first.
+    /// Begins to make key ranges equal on some replicas.
     ///
+    /// @param sources the nodes that send their rows; the others do so only if their digest matches no source's
     /// @param ranges ascending
-    public RowExchange exchange(UUID table, List<ReplicaNode> nodes, List<KeyRange> ranges) {
-        return new RowExchange(this, calls, storage, table, nodes, ranges);
+    public RowExchange exchange(
+            UUID table, List<ReplicaNode> nodes, List<ReplicaNode> sources, List<KeyRange> ranges) {
+        return new RowExchange(this, calls, storage, table, nodes, sources, ranges);
     }
 
     /// See [SyncSession#makeViewUpdatesDurable].

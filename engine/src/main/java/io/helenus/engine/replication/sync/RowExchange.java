@@ -13,7 +13,8 @@ import java.util.UUID;
 import java.util.function.Predicate;
 
 /// Makes some key ranges equal on their replicas, one step at a time: it reads them from all replicas, with all
-/// tombstones, and writes to each what it is missing. One thread, which it blocks.
+/// tombstones, and writes to each what it is missing. A replica that is expected to equal a nearer one sends only a digest.
+/// One thread, which it blocks.
 public final class RowExchange {
     private static final int ROWS_MAX = 1 << 16;
     private static final int BYTES_MAX = 1 << 20;
@@ -31,7 +32,8 @@ public final class RowExchange {
     private final ReplicaClient calls;
     private final StorageEngine storage;
     private final UUID table;
-    private final List<ReplicaNode> nodes;
+    private final List<ReplicaNode> sources;
+    private final List<ReplicaNode> others;
     private final SyncRanges left;
     private List<ReplicaDiff.Missing> missing = List.of();
 
@@ -41,12 +43,14 @@ public final class RowExchange {
             StorageEngine storage,
             UUID table,
             List<ReplicaNode> nodes,
+            List<ReplicaNode> sources,
             List<KeyRange> ranges) {
         this.sync = sync;
         this.calls = calls;
         this.storage = storage;
         this.table = table;
-        this.nodes = nodes;
+        this.sources = sources;
+        others = nodes.stream().filter(node -> !sources.contains(node)).toList();
         left = SyncRanges.ofKeys(ranges);
     }
 
@@ -61,10 +65,14 @@ public final class RowExchange {
         int bytesMax = Math.min(BYTES_MAX, calls.repairBytesMax());
         ReadRequest request =
                 new ReadRequest(table, ROWS_MAX, bytesMax, GracePeriod.OF_SYNC, left.nextPage());
-        SyncPage page = new SyncPage(calls, storage, request, nodes, false);
-        SyncPage.Failure failure = page.read();
-        if (failure != null) {
-            throw failure.toException();
+        SyncPage page = readPage(request, sources, false);
+        long remoteBytes = page.remoteBytes();
+        if (!others.isEmpty()) {
+            // Equal Merkle trees are no proof: a source may have received a write since its scan.
+            SyncPage digests = readPage(request, others, true);
+            SyncPage differing = readPage(request, page.addMatching(digests), false);
+            page.addAll(differing);
+            remoteBytes += digests.remoteBytes() + differing.remoteBytes();
         }
         missing =
                 new ReplicaDiff(page.incarnation())
@@ -72,13 +80,6 @@ public final class RowExchange {
                                 .filter(each -> targets.test(each.replica()))
                                 .toList();
         left.advance(page.result());
-        long requestBytes = request.encode().remaining();
-        long remoteBytes = 0;
-        for (int i = 0; i < nodes.size(); i++) {
-            if (!page.result().from().get(i).isSelf()) {
-                remoteBytes += requestBytes + page.result().responses().get(i).length();
-            }
-        }
         return new Step(
                 page.bytes(),
                 remoteBytes,
@@ -88,6 +89,16 @@ public final class RowExchange {
                         .mapToLong(
                                 each -> each.mutation().length() + 2 * Long.BYTES + Integer.BYTES)
                         .sum());
+    }
+
+    private SyncPage readPage(ReadRequest request, List<ReplicaNode> nodes, boolean isDigest)
+            throws ReplicaSyncException {
+        SyncPage page = new SyncPage(calls, storage, request, nodes, isDigest);
+        SyncPage.Failure failure = page.read();
+        if (failure != null) {
+            throw failure.toException();
+        }
+        return page;
     }
 
     /// Writes what the last [#read] found missing.

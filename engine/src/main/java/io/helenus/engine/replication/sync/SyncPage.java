@@ -23,9 +23,12 @@ import io.helenus.engine.util.binary.Binary;
 import io.helenus.gossip.Endpoint;
 import io.helenus.sstable.file.CorruptSSTableException;
 import io.helenus.sstable.model.ByteWriter;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// Reads one page of a [ReplicaSync], or its digest, from several nodes. One thread starts it and waits; responses
@@ -44,6 +47,9 @@ final class SyncPage implements ResponseHandler {
         }
     }
 
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    private record Encoded(ReplicaNode from, byte[] array, int length) {}
+
     private final ReplicaClient calls;
     private final StorageEngine storage;
     private final ReadRequest question;
@@ -53,6 +59,7 @@ final class SyncPage implements ResponseHandler {
     private final BlockingWaiter wakeup = new BlockingWaiter();
     private final List<ReadResponse> answers = new ArrayList<>(); // guarded by this, as the rest
     private final List<ReplicaNode> answered = new ArrayList<>();
+    private final List<Encoded> encoded = new ArrayList<>();
     private long bytes;
     private byte @Nullable [] first;
     private int firstLength;
@@ -112,6 +119,47 @@ final class SyncPage implements ResponseHandler {
         answered.add(node);
     }
 
+    /// After [#read]: adds the nodes whose digests match a response of this page, as if they had sent that response.
+    ///
+    /// @return the other nodes
+    List<ReplicaNode> addMatching(SyncPage digests) {
+        Map<ByteBuffer, Encoded> byDigest = new HashMap<>(); // never iterated
+        for (Encoded rows : encoded()) {
+            ByteWriter response =
+                    new ByteWriter(rows.length).writeBytes(rows.array, 0, rows.length);
+            byDigest.put(
+                    Binary.wrap(ReadResponseDigest.of(response, question.ranges().size())), rows);
+        }
+        List<ReplicaNode> differing = new ArrayList<>();
+        for (Encoded digest : digests.encoded()) {
+            Encoded rows = byDigest.get(ByteBuffer.wrap(digest.array, 0, digest.length));
+            if (rows == null) {
+                differing.add(digest.from);
+            } else {
+                take(digest.from, rows.array, rows.length);
+            }
+        }
+        return differing;
+    }
+
+    /// After [#read]: adds the responses of other nodes to the same request.
+    void addAll(SyncPage other) {
+        other.encoded().forEach(rows -> take(rows.from, rows.array, rows.length));
+    }
+
+    private synchronized List<Encoded> encoded() {
+        return List.copyOf(encoded);
+    }
+
+    /// The size of the requests to other nodes and of their responses.
+    long remoteBytes() {
+        long requestBytes = question.encode().remaining();
+        return encoded().stream()
+                .filter(response -> !response.from.isSelf())
+                .mapToLong(response -> requestBytes + response.length)
+                .sum();
+    }
+
     synchronized ReadRound.Result result() {
         return new ReadRound.Result(question, answers, answered);
     }
@@ -139,6 +187,7 @@ final class SyncPage implements ResponseHandler {
                 isSame &= Arrays.equals(first, 0, firstLength, array, 0, length);
                 answers.add(answer);
                 answered.add(from);
+                encoded.add(new Encoded(from, array, length));
                 bytes += length;
             }
             wakeup.wake();

@@ -14,6 +14,7 @@ import io.helenus.engine.storage.verification.ReplicatedRange;
 import io.helenus.engine.storage.verification.VerifiedRange;
 import io.helenus.engine.util.binary.Binary;
 import io.helenus.engine.util.throttle.Throttle;
+import io.helenus.gossip.Location;
 import io.helenus.gossip.ring.TokenRange;
 import io.helenus.sstable.model.ByteWriter;
 import java.nio.BufferUnderflowException;
@@ -22,8 +23,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Set;
 import java.util.SortedSet;
@@ -333,7 +336,7 @@ public final class SegmentRepair {
                 repairPage(client, suspects, false);
             }
         } else if (!differing.isEmpty()) {
-            exchange(client, differing, before(page, end));
+            exchange(client, differing, before(page, end), rowSources(scans));
         }
         first.clear();
         keys.addAll(0, from(page, end));
@@ -416,15 +419,35 @@ public final class SegmentRepair {
         return joined;
     }
 
+    /// The nearest replica for each root hash. The others are expected to have the same rows as one of these.
+    private static List<ReplicaNode> rowSources(List<Scan> scans) {
+        Scan local = scans.stream().filter(scan -> scan.node.isSelf()).findFirst().orElseThrow();
+        Location location = local.node.member().location();
+        List<Scan> nearestFirst = new ArrayList<>(scans);
+        nearestFirst.sort(
+                Comparator.comparingInt(
+                        scan -> scan.node.member().location().distanceTo(location)));
+        Map<Long, ReplicaNode> byHash = new LinkedHashMap<>(Map.of(local.rootHash, local.node));
+        nearestFirst.forEach(scan -> byHash.putIfAbsent(scan.rootHash, scan.node));
+        return List.copyOf(byHash.values());
+    }
+
     private void exchange(
-            SessionClient client, NavigableSet<KeyRange> differing, List<KeyRange> page)
+            SessionClient client,
+            NavigableSet<KeyRange> differing,
+            List<KeyRange> page,
+            List<ReplicaNode> sources)
             throws ReplicaSyncException {
         RowTree local = client.localSession().tree();
         counters.rows().addAndGet(differing.size());
         RowExchange exchange =
                 environment
                         .sync()
-                        .exchange(segment.table().id(), nodes, coalesce(differing, local, page));
+                        .exchange(
+                                segment.table().id(),
+                                nodes,
+                                sources,
+                                coalesce(differing, local, page));
         while (exchange.hasNext()) {
             requireNotCancelled();
             RowExchange.Step step = exchange.read(targets);

@@ -26,7 +26,8 @@
 ///    A replica that reaches its own limit first shortens the page for all. Each keeps the page's row hashes in memory.
 /// 3. `CHILDREN`, `ROWS`: where root hashes differ, the coordinator descends the trees level by level, down to single rows.
 /// 4. The coordinator reads the differing rows from all replicas, with all their tombstones, and writes to each replica
-///    what it is missing (`RowExchange`). These are ordinary writes, so they update views and indexes.
+///    what it is missing (`RowExchange`). These are ordinary writes, so they update views and indexes. Of replicas with equal
+///    root hashes only the nearest sends the rows; the others confirm them with a digest.
 /// 5. After the last page, `PREPARE`: each replica fsyncs, and confirms that it has lost no rows, that the store has its
 ///    cold objects, and that the range has exactly these replicas. A replica that has restarted no longer has the session,
 ///    which fails it.
