@@ -165,6 +165,10 @@
 # 16. Raise it if network or host pauses last for seconds.
 # phi_convict_threshold: 8
 
+# The nodes to which this one compresses its messages: all, rack (those in other racks and data centres),
+# dc (those in other data centres) or none. With none, it receives no compressed messages either.
+# internode_compression: rack
+
 # The native protocol server for clients. rpc_address defaults to listen_address. Port 0 picks a free port.
 # start_native_transport: true
 # rpc_address: 127.0.0.1

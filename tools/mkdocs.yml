@@ -51,6 +51,7 @@ nav:
       - operate/configuration.md
       - operate/kubernetes.md
       - operate/large-clusters.md
+      - operate/traffic.md
       - operate/grow.md
       - operate/replace.md
       - operate/streaming.md

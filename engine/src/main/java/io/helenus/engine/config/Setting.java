@@ -11,6 +11,7 @@ import static io.helenus.engine.config.ValueKind.sizes;
 
 import io.helenus.commitlog.SegmentKind;
 import io.helenus.commitlog.SyncMode;
+import io.helenus.engine.cluster.messaging.InternodeCompression;
 import io.helenus.engine.server.transport.IoTransport;
 import io.helenus.gossip.Location;
 import io.helenus.gossip.detector.DetectorSettings;
@@ -191,6 +192,11 @@ public final class Setting<T> {
                     "phi_convict_threshold",
                     ValueKind.reals(DetectorSettings.THRESHOLD_MIN, DetectorSettings.THRESHOLD_MAX),
                     DetectorSettings.DEFAULT.convictThreshold());
+    public static final Setting<InternodeCompression> INTERNODE_COMPRESSION =
+            of(
+                    "internode_compression",
+                    constants(InternodeCompression.class),
+                    InternodeCompression.RACK);
 
     public static final Setting<Boolean> START_NATIVE_TRANSPORT =
             of("start_native_transport", booleans(), true);

@@ -110,6 +110,7 @@ final class NodeAdmin implements NodeService {
                         workers,
                         node.wallMicros());
         statistics.metrics().registry().register(new ClusterSource(control, node.cluster()));
+        statistics.metrics().registry().register(node.messenger().traffic());
         return control;
     }
 

@@ -13,6 +13,7 @@ import io.helenus.engine.cluster.identity.AddressClaims;
 import io.helenus.engine.cluster.identity.FirstStart;
 import io.helenus.engine.cluster.identity.PeerDirectory;
 import io.helenus.engine.cluster.identity.SeedResolver;
+import io.helenus.engine.cluster.messaging.Distance;
 import io.helenus.engine.cluster.messaging.Messenger;
 import io.helenus.engine.cluster.messaging.PeerStatistics;
 import io.helenus.engine.cluster.messaging.Timer;
@@ -44,7 +45,9 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -90,6 +93,7 @@ final class NodeInternode implements Internode, AutoCloseable {
     private final SeedResolver seeds;
     private final ScheduledExecutorService resolving;
     private final PeerDirectory peers;
+    private volatile Map<Endpoint, Distance> distances = Map.of();
     private @Nullable InternodeServer server; // guarded by this
     private volatile @Nullable NettyTransport transport; // made under a lock on this
     private volatile @Nullable AddressClaims claims; // set by the owner
@@ -265,8 +269,20 @@ final class NodeInternode implements Internode, AutoCloseable {
             ClusterState state = agreed.service().current();
             if (state != null) {
                 peers.onClusterChange(state);
+                distances = distances(state);
             }
         }
+    }
+
+    private Map<Endpoint, Distance> distances(ClusterState state) {
+        Map<Endpoint, Distance> found = new HashMap<>(); // never iterated
+        ClusterNode self = state.node(identity.hostId());
+        if (self != null) {
+            for (ClusterNode node : state.nodes().values()) {
+                found.put(node.endpoint(), Distance.between(self.location(), node.location()));
+            }
+        }
+        return found;
     }
 
     /// The host ids that the transport presents and expects.
@@ -279,6 +295,11 @@ final class NodeInternode implements Internode, AutoCloseable {
         @Override
         public @Nullable UUID registeredAt(Endpoint address) {
             return peers.registeredAt(address);
+        }
+
+        @Override
+        public Distance distanceTo(Endpoint address) {
+            return distances.getOrDefault(address, Distance.UNKNOWN);
         }
 
         @Override

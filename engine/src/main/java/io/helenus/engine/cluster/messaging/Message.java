@@ -25,7 +25,8 @@ public record Message(
         ByteBuffer payload,
         @Nullable Route route,
         @Nullable ResponsePath back,
-        int serviceLevel) {
+        int serviceLevel,
+        Purpose purpose) {
     public static final int NO_LEVEL = 0;
 
     /// What is expected of whom.
@@ -66,6 +67,32 @@ public record Message(
         }
     }
 
+    /// A message with the usual purpose of its verb.
+    public Message(
+            Verb verb,
+            int version,
+            Kind kind,
+            long id,
+            long epoch,
+            long deadlineNanos,
+            ByteBuffer payload,
+            @Nullable Route route,
+            @Nullable ResponsePath back,
+            int serviceLevel) {
+        this(
+                verb,
+                version,
+                kind,
+                id,
+                epoch,
+                deadlineNanos,
+                payload,
+                route,
+                back,
+                serviceLevel,
+                Purpose.of(verb));
+    }
+
     /// A message without a route or a service level.
     public Message(
             Verb verb,
@@ -76,6 +103,32 @@ public record Message(
             long deadlineNanos,
             ByteBuffer payload) {
         this(verb, version, kind, id, epoch, deadlineNanos, payload, null, null, NO_LEVEL);
+    }
+
+    Message withPurpose(Purpose actual) {
+        return actual == purpose
+                ? this
+                : new Message(
+                        verb,
+                        version,
+                        kind,
+                        id,
+                        epoch,
+                        deadlineNanos,
+                        payload,
+                        route,
+                        back,
+                        serviceLevel,
+                        actual);
+    }
+
+    /// The response or failure for this request.
+    Message response(Kind outcome, long localEpoch, ByteBuffer result) {
+        if (kind != Kind.REQUEST) {
+            throw new IllegalArgumentException(
+                    "A %s message of verb %s expects no response".formatted(kind, verb));
+        }
+        return new Message(verb, version, outcome, id, localEpoch, deadlineNanos, result);
     }
 
     /// A view of its own for each caller.

@@ -35,6 +35,9 @@ public interface MessageTransport {
         ///     of a peer's are, nothing more is read from it
         void onMessage(Endpoint from, Message message, Runnable done);
 
+        /// Encoded messages are being written to a connection.
+        default void onSent(Purpose purpose, Distance distance, int bytes) {}
+
         /// A message has arrived when its time was over.
         default void onExpired(Verb verb) {}
 

@@ -49,6 +49,7 @@ public final class Messenger implements MessageTransport.Receiver, AutoCloseable
     private final AtomicReferenceArray<@Nullable Registered> handlers =
             new AtomicReferenceArray<>(Verb.values().length);
     private final VerbCounters counters = new VerbCounters();
+    private final TrafficMeter traffic = new TrafficMeter();
     private final LongAdder expired = new LongAdder();
     private final LongAdder timedOut = new LongAdder();
     private final ConcurrentMap<Endpoint, Long> epochs = new ConcurrentHashMap<>();
@@ -339,20 +340,9 @@ public final class Messenger implements MessageTransport.Receiver, AutoCloseable
     }
 
     private void answer(Endpoint to, Message request, Message.Kind kind, ByteBuffer payload) {
-        if (request.kind() != Message.Kind.REQUEST) {
-            throw new IllegalArgumentException(
-                    "A %s message of verb %s expects no response"
-                            .formatted(request.kind(), request.verb()));
-        }
         Message answer =
-                new Message(
-                        request.verb(),
-                        request.version(),
-                        kind,
-                        request.id(),
-                        epoch.getAsLong(),
-                        request.deadlineNanos(),
-                        payload);
+                request.response(kind, epoch.getAsLong(), payload)
+                        .withPurpose(traffic.purposeOf(request));
         boolean passedOn = request.route() instanceof Route.PassedOn; // by a third node
         ResponsePath back = passedOn ? null : request.back();
         if (back != null && back.answer(answer)) {
@@ -385,7 +375,7 @@ public final class Messenger implements MessageTransport.Receiver, AutoCloseable
             failFenced(to, message);
         } else if (isStarted()) {
             counters.sent(message.verb());
-            started().transport.send(to, message);
+            started().transport.send(to, message.withPurpose(traffic.purposeOf(message)));
         }
     }
 
@@ -562,6 +552,15 @@ public final class Messenger implements MessageTransport.Receiver, AutoCloseable
         timedOut.increment();
         String text = "%s did not respond to %s in time".formatted(request.to, request.verb);
         ResponseDispatch.fail(request, new RequestFailure(RequestFailure.Reason.TIMEOUT, 0, text));
+    }
+
+    @Override
+    public void onSent(Purpose purpose, Distance distance, int bytes) {
+        traffic.sent(purpose, distance).add(bytes);
+    }
+
+    public TrafficMeter traffic() {
+        return traffic;
     }
 
     /// What was sent, received and dropped of each verb.

@@ -140,6 +140,11 @@ public enum Verb {
         return urgent;
     }
 
+    /// Whether its payloads have encryption keys, which the compressed size of other messages must not reveal.
+    public boolean carriesKeys() {
+        return this == UNWRAP_KEY || this == RESTORE_KEYS;
+    }
+
     /// After which a message that expects no answer is worth nothing.
     public long lifeNanos() {
         return lifeNanos;

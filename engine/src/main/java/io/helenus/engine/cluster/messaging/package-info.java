@@ -80,8 +80,8 @@
 /// | lane | connections | carries |
 /// |---|---|---|
 /// | urgent | 1 | verbs marked urgent (gossip, the metadata log), of any size |
-/// | small | 1 per event loop, or group of loops | other messages up to 64 KiB |
-/// | large | 1 | larger messages; compressed if both sides enable it |
+/// | small | 1 per event loop, or group of loops | other messages up to 64 KiB; in batches from version 9 |
+/// | large | 1 | larger messages |
 ///
 /// An event loop sends small messages and reads their responses on its own connection, so a client request that it
 /// coordinates needs no thread switch. All messages that are queued when the loop runs are sent with one flush.
@@ -101,6 +101,16 @@
 /// send a one-way message of verb 0, which resets a half-open connection.
 ///
 /// A response above the message size limit is replaced by a failure that states its size and the limit.
+///
+/// # Compression
+///
+/// The sender decides at each flush, by [io.helenus.engine.cluster.messaging.InternodeCompression] and the peer's
+/// [io.helenus.engine.cluster.messaging.Distance], provided that both sides have allowed it in the handshake. Batched payloads are
+/// compressed as one stream for each direction ([io.helenus.engine.cluster.messaging.compression]), and a large payload is an
+/// LZ4 block. The urgent lane and verbs that carry keys are never compressed.
+///
+/// A batch expands to at most 133 KiB, and a connection that is over its budget decodes no further batch.
+/// [io.helenus.engine.cluster.messaging.TrafficMeter] counts the bytes that are sent.
 ///
 /// # Backpressure
 ///
@@ -145,7 +155,7 @@
 /// | newest    |     1 | version of messages that the sender speaks, 9                           |
 /// | lane      |     1 | 0 urgent, 1 small, 2 large                                              |
 /// | number    |     2 | of the connection among those of its lane                               |
-/// | flags     |     1 | 1 the sender would compress                                             |
+/// | flags     |     1 | 1 the sender allows compression                                         |
 /// | cluster   |   ... | string, its `cluster_name`                                              |
 /// | from      |   ... | address of the sender                                                   |
 /// | to        |   ... | address of the intended recipient                                       |
@@ -190,6 +200,31 @@
 /// | nodes     |   ... | address of each; the first one's request has the id of this one plus 1, |
 /// |           |       | the second one's plus 2, ...                                            |
 /// | requester |   ... | if count is 0: address of the node that gets the response               |
+///
+/// From version 9, the small lane carries a *batch* for each flush instead of frames. A *delta* is a zigzag LEB128 of the
+/// difference from the field's previous value in that direction of the connection, which is 0 at first.
+///
+/// | batch     | bytes | meaning                                                                 |
+/// |-----------|------:|-------------------------------------------------------------------------|
+/// | length    |     3 | of sent and messages                                                    |
+/// | check     |     1 | the complement of the XOR of those three bytes                          |
+/// | sent      | delta | the sender's monotonic clock, in units of 65,536 ns                     |
+/// | messages  |   ... | one or more; none follows once they would take 64 KiB as frames         |
+/// | checksum  |     4 | CRC32C of the originals of all compressed bodies, then of sent and      |
+/// |           |       | messages; plus the number of the batch, from 1                          |
+///
+/// | message   | bytes | meaning                                                                 |
+/// |-----------|------:|-------------------------------------------------------------------------|
+/// | flags     |     1 | 1, 2, 4, 8: type, epoch, life, length are present, and else unchanged;  |
+/// |           |       | 16 the body begins with a route; 32 it is compressed                    |
+/// | type      | delta | `kind << 24`, as in a frame, plus `verb << 8`, plus the version         |
+/// | epoch     | delta | as in a frame                                                           |
+/// | life      | delta | as in a frame                                                           |
+/// | length    | delta | of the body before compression                                          |
+/// | id        | delta | as in a frame; absent if one-way                                        |
+/// | body      |   ... | the route, if any, and the payload                                      |
+///
+/// The checksum thus also detects a lost batch, and compression states that have diverged.
 ///
 /// # Errors
 ///

@@ -78,7 +78,8 @@ public record ClusterOptions(
                 GossipSettings.DEFAULT.withDetector(
                         DetectorSettings.DEFAULT.withConvictThreshold(
                                 settings.get(Setting.PHI_CONVICT_THRESHOLD))),
-                MessagingOptions.of(settings.memoryBytes() / MESSAGES_SHARE),
+                MessagingOptions.of(settings.memoryBytes() / MESSAGES_SHARE)
+                        .withCompression(settings.get(Setting.INTERNODE_COMPRESSION)),
                 AgreementSettings.DEFAULT.withClientTimeout(
                         settings.get(Setting.REQUEST_TIMEOUT).toNanos()),
                 new BroadcastAddresses(

@@ -102,6 +102,7 @@ public final class ReplicaServer {
     }
 
     public void register(Messenger messenger) {
+        messenger.traffic().classifyWith(RequestPurpose::of);
         for (Verb verb : SERVED) {
             messenger.register(verb, (from, message) -> receive(messenger, from, message));
         }

@@ -1,5 +1,8 @@
 package io.helenus.engine.replication.replica;
 
+import io.helenus.engine.replication.replica.protocol.WritePayload;
+import java.nio.ByteBuffer;
+
 /// Where a replica write comes from. The origin decides how much of the [ReplicaBudget] may be in use when it starts.
 public enum WriteOrigin {
     /// A client's write, including its batchlog entries and Paxos state. Also a repair or stream write from a node older than
@@ -45,6 +48,12 @@ public enum WriteOrigin {
             }
         }
         return CLIENT;
+    }
+
+    /// The origin that a payload names. A replayed hint names none, but is marked as late.
+    static WriteOrigin declaredBy(ByteBuffer payload) {
+        WriteOrigin named = of(WritePayload.originCode(payload));
+        return named == CLIENT && WritePayload.isLate(payload) ? HINT : named;
     }
 
     /// The part of a budget that writes of this origin may fill.

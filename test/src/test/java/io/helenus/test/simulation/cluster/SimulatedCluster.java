@@ -36,7 +36,10 @@ public final class SimulatedCluster {
     private final Scenario scenario;
     private final List<SimulatedNode> all = new ArrayList<>();
     private final Map<String, Integer> sizes = new TreeMap<>();
-    private final int racks;
+
+    /// New nodes are assigned to this many racks in turn.
+    public int racks;
+
     private @Nullable ClusterState latest;
 
     SimulatedCluster(Scenario scenario) {

@@ -3,6 +3,7 @@ package io.helenus.engine.cluster.messaging.connection;
 import io.helenus.engine.cluster.messaging.Message;
 import io.helenus.engine.cluster.messaging.MessagingFormatException;
 import io.helenus.engine.cluster.messaging.MessagingVersion;
+import io.helenus.engine.cluster.messaging.ResponsePath;
 import io.helenus.engine.cluster.messaging.Route;
 import io.helenus.engine.cluster.messaging.Verb;
 import io.netty.buffer.ByteBuf;
@@ -12,7 +13,7 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /// Encodes and decodes message frames; [io.helenus.engine.cluster.messaging] has the layout. Stateless; any thread.
-final class Frame {
+public final class Frame {
     private static final int METADATA_BYTES_MAX = 64 << 20;
 
     static final int LENGTH_AT = 0;
@@ -39,7 +40,7 @@ final class Frame {
     private static final int FLAGS_MASK = (1 << VERSION_SHIFT) - 1;
 
     /// The high five bits of the kind are the service level. Levels need feature level 3, so no older peer gets one.
-    private static final int LEVEL_SHIFT = 3;
+    static final int LEVEL_SHIFT = 3;
 
     private static final int KIND_MASK = (1 << LEVEL_SHIFT) - 1;
 
@@ -48,7 +49,7 @@ final class Frame {
     private Frame() {}
 
     /// A header whose checksum is right.
-    record Header(
+    public record Header(
             int length,
             int plainLength,
             int verb,
@@ -60,13 +61,29 @@ final class Frame {
             long id,
             long epoch,
             long sentNanos,
-            long lifeNanos) {}
+            long lifeNanos) {
+        /// @throws MessagingFormatException if the body's route is malformed
+        public Message toMessage(ByteBuffer body, long deadlineNanos, @Nullable ResponsePath back) {
+            Route route = routed ? Route.read(body) : null;
+            return new Message(
+                    Verb.of(verb),
+                    version,
+                    kind,
+                    id,
+                    epoch,
+                    deadlineNanos,
+                    body,
+                    route,
+                    back,
+                    serviceLevel);
+        }
+    }
 
     /// Appends a frame.
     ///
     /// @param compressible whether the other side takes compressed payloads on this lane
     /// @param nowNanos by which the life that is left is told
-    static void encode(ByteBuf out, Message message, boolean compressible, long nowNanos) {
+    public static void encode(ByteBuf out, Message message, boolean compressible, long nowNanos) {
         int plainLength = message.bodyBytes();
         Route route = message.route();
         int start = out.writerIndex();
@@ -78,24 +95,31 @@ final class Frame {
         int end = out.writerIndex();
         int length = end - start - HEADER_BYTES;
         int flags = (length < plainLength ? FLAG_LZ4 : 0) | (route == null ? 0 : FLAG_ROUTE);
-        long lifeMillis =
-                TimeUnit.NANOSECONDS.toMillis(message.deadlineNanos() - nowNanos + 999_999);
         out.writerIndex(start);
         out.writeInt(length);
         out.writeInt(plainLength);
         out.writeShort(message.verb().number());
-        out.writeByte(message.kind().number() | message.serviceLevel() << LEVEL_SHIFT);
+        out.writeByte(kindByte(message));
         out.writeByte(flags | (message.version() - MessagingVersion.V2) << VERSION_SHIFT);
         out.writeLong(message.id());
         out.writeLong(message.epoch());
         out.writeLong(nowNanos);
-        out.writeInt(Math.clamp(lifeMillis, 0, Integer.MAX_VALUE));
+        out.writeInt(lifeMillis(message, nowNanos));
         out.writeInt(crc(out, start, HEADER_CRC_AT));
         out.writerIndex(end);
         out.writeInt(crc(out, start + HEADER_BYTES, length));
     }
 
-    private static void writeBody(ByteBuf out, Message message) {
+    static int kindByte(Message message) {
+        return message.kind().number() | message.serviceLevel() << LEVEL_SHIFT;
+    }
+
+    static int lifeMillis(Message message, long nowNanos) {
+        long millis = (message.deadlineNanos() - nowNanos + 999_999) / 1_000_000;
+        return Math.clamp(millis, 0, Integer.MAX_VALUE);
+    }
+
+    static void writeBody(ByteBuf out, Message message) {
         Route route = message.route();
         if (route != null) {
             route.writeTo(out);
@@ -123,7 +147,7 @@ final class Frame {
     /// Reads the header at the reader index, which does not move.
     ///
     /// @throws MessagingFormatException if it is none
-    static Header header(ByteBuf in, int messageBytesMax) {
+    public static Header header(ByteBuf in, int messageBytesMax) {
         int at = in.readerIndex();
         int expected = in.getInt(at + HEADER_CRC_AT);
         int found = crc(in, at, HEADER_CRC_AT);
@@ -160,9 +184,26 @@ final class Frame {
                             .formatted(length, plain));
         }
         int kindByte = in.getUnsignedByte(at + KIND_AT);
+        long id = in.getLong(at + ID_AT);
+        return new Header(
+                length,
+                plain,
+                in.getUnsignedShort(at + VERB_AT),
+                MessagingVersion.V2 + (flags >>> VERSION_SHIFT),
+                kind(kindByte, id, routed),
+                kindByte >>> LEVEL_SHIFT,
+                compressed,
+                routed,
+                id,
+                in.getLong(at + EPOCH_AT),
+                in.getLong(at + SENT_AT),
+                TimeUnit.MILLISECONDS.toNanos(in.getUnsignedInt(at + LIFE_AT)));
+    }
+
+    /// @throws MessagingFormatException if the kind is unknown, or contradicts the other fields
+    static Message.Kind kind(int kindByte, long id, boolean routed) {
         int serviceLevel = kindByte >>> LEVEL_SHIFT;
         Message.Kind kind = kind(kindByte & KIND_MASK);
-        long id = in.getLong(at + ID_AT);
         if (kind == null
                 || (kind == Message.Kind.ONE_WAY) != (id == 0)
                 || (serviceLevel != Message.NO_LEVEL && kind != Message.Kind.REQUEST)) {
@@ -171,19 +212,7 @@ final class Frame {
         if (routed && kind != Message.Kind.REQUEST) {
             throw new MessagingFormatException("kind %s with a route".formatted(kind.number()));
         }
-        return new Header(
-                length,
-                plain,
-                in.getUnsignedShort(at + VERB_AT),
-                MessagingVersion.V2 + (flags >>> VERSION_SHIFT),
-                kind,
-                serviceLevel,
-                compressed,
-                routed,
-                id,
-                in.getLong(at + EPOCH_AT),
-                in.getLong(at + SENT_AT),
-                TimeUnit.MILLISECONDS.toNanos(in.getUnsignedInt(at + LIFE_AT)));
+        return kind;
     }
 
     private static Message.@Nullable Kind kind(int number) {
@@ -199,7 +228,7 @@ final class Frame {
     /// moves behind the frame.
     ///
     /// @throws MessagingFormatException if it is damaged
-    static ByteBuffer body(ByteBuf in, Header header) {
+    public static ByteBuffer body(ByteBuf in, Header header) {
         in.skipBytes(HEADER_BYTES);
         byte[] bytes = new byte[header.length()];
         in.readBytes(bytes);

@@ -1,10 +1,11 @@
 package io.helenus.engine.cluster.messaging.connection;
 
+import io.helenus.engine.cluster.messaging.Distance;
 import io.helenus.gossip.Endpoint;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// Tells the transport which host id to expect at an address. Called on any thread, event loops
+/// Tells the transport which host id to expect at an address, and how far away it is. Called on any thread, event loops
 /// included, so no method may block.
 public interface HostDirectory {
     /// For a transport that belongs to no cluster: it presents no host id and expects none.
@@ -28,6 +29,10 @@ public interface HostDirectory {
 
     /// The host id that the cluster metadata has for an address; null if it has none.
     @Nullable UUID registeredAt(Endpoint address);
+
+    default Distance distanceTo(Endpoint address) {
+        return Distance.UNKNOWN;
+    }
 
     /// A new connection of the urgent lane has reached another node than the registered one.
     void onOtherHost(Endpoint address, UUID expected, UUID found);

@@ -6,7 +6,6 @@ import io.helenus.engine.cluster.messaging.MessageTransport.DropReason;
 import io.helenus.engine.cluster.messaging.MessageTransport.Receiver;
 import io.helenus.engine.cluster.messaging.MessagingFormatException;
 import io.helenus.engine.cluster.messaging.ResponsePath;
-import io.helenus.engine.cluster.messaging.Route;
 import io.helenus.engine.cluster.messaging.Verb;
 import io.helenus.engine.util.budget.ByteBudget;
 import io.helenus.engine.util.threads.CurrentLoop;
@@ -42,20 +41,20 @@ final class InboundConnection extends ByteToMessageDecoder implements ResponsePa
     private final boolean answersRequests;
     private final OutboundQueue answers;
     private final TransitClock transit = new TransitClock();
+    private final @Nullable BatchDecoder batches; // null if the connection carries frames
     private @Nullable PartialFrame partial;
     private @Nullable Receiver receiver;
     private boolean broken;
     private boolean paused; // as too much waits here, or there
     private long pausedNanos;
 
-    /// @param version negotiated for this connection
     /// @param answersRequests whether the other side has made the connection, and asks
     InboundConnection(
             TransportShared shared,
             InboundConnections connections,
             Endpoint from,
             Lane lane,
-            int version,
+            Negotiated negotiated,
             Channel channel,
             LaneCounters counters,
             boolean answersRequests) {
@@ -63,7 +62,8 @@ final class InboundConnection extends ByteToMessageDecoder implements ResponsePa
         this.connections = connections;
         this.from = from;
         this.lane = lane;
-        this.version = version;
+        version = negotiated.version();
+        batches = Batch.isUsedOn(lane, version) ? new BatchDecoder(version) : null;
         this.answersRequests = answersRequests;
         this.channel = channel;
         this.counters = counters;
@@ -77,6 +77,7 @@ final class InboundConnection extends ByteToMessageDecoder implements ResponsePa
                         counters,
                         new ByteBudget(shared.options().queueBytesMax()),
                         this::writeAnswers);
+        answers.connected(negotiated);
     }
 
     /// Large answers to small requests hold up nobody on a connection of their own. On any thread.
@@ -91,7 +92,7 @@ final class InboundConnection extends ByteToMessageDecoder implements ResponsePa
 
     private void writeAnswers() {
         if (channel.isActive()) {
-            answers.write(channel, version, false, false);
+            answers.write(channel, false);
         } else {
             answers.dropAll(DropReason.CONNECTION_LOST, "the connection has ended");
         }
@@ -103,7 +104,7 @@ final class InboundConnection extends ByteToMessageDecoder implements ResponsePa
     public void channelWritabilityChanged(ChannelHandlerContext context) {
         if (channel.isWritable()) {
             writeAnswers();
-            resume();
+            resumeLater(); // decoding is not reentrant
         } else if (answersRequests) {
             pause();
         }
@@ -133,7 +134,7 @@ final class InboundConnection extends ByteToMessageDecoder implements ResponsePa
     void finish() {
         answers.execute(() -> {
             if (channel.isActive()) {
-                answers.write(channel, version, false, true);
+                answers.write(channel, true);
                 var _ =
                         channel.writeAndFlush(Unpooled.EMPTY_BUFFER)
                                 .addListener(ChannelFutureListener.CLOSE);
@@ -150,19 +151,29 @@ final class InboundConnection extends ByteToMessageDecoder implements ResponsePa
             var _ = channel.config().setAutoRead(false);
             var _ =
                     shared.receiver()
-                            .thenAccept(known ->
-                                    context.executor().execute(() -> begin(context, known)));
+                            .thenAccept(known -> context.executor().execute(() -> begin(known)));
         }
     }
 
-    private void begin(ChannelHandlerContext context, Receiver known) {
+    private void begin(Receiver known) {
         receiver = known;
+        decodeBuffered();
+    }
+
+    /// Decodes the bytes that have arrived already. Reading resumes only if that has used them up.
+    private void decodeBuffered() {
+        ChannelHandlerContext context = channel.pipeline().context(this);
+        if (context == null) {
+            return; // closed
+        }
         try {
-            channelRead(context, Unpooled.EMPTY_BUFFER); // what has come already
+            channelRead(context, Unpooled.EMPTY_BUFFER);
         } catch (Exception e) {
             exceptionCaught(context, e);
         }
-        resume();
+        if (!paused) {
+            var _ = channel.config().setAutoRead(true);
+        }
     }
 
     @Override
@@ -176,7 +187,13 @@ final class InboundConnection extends ByteToMessageDecoder implements ResponsePa
             return;
         }
         try {
-            decodeFrame(to, in);
+            if (batches == null) {
+                decodeFrame(to, in);
+            } else if (!paused) { // the batches of one read can expand a thousandfold
+                for (BatchDecoder.Entry entry : batches.decode(in)) {
+                    deliver(to, entry.header(), entry.body(), entry.wireBytes());
+                }
+            }
         } catch (MessagingFormatException e) {
             broken = true;
             counters.corruptFrames.increment();
@@ -190,7 +207,7 @@ final class InboundConnection extends ByteToMessageDecoder implements ResponsePa
             ByteBuffer body = begun.read(in);
             if (body != null) {
                 partial = null;
-                deliver(to, begun.header, body);
+                deliver(to, begun.header, body, Frame.BYTES + begun.header.length());
             }
             return;
         }
@@ -204,7 +221,7 @@ final class InboundConnection extends ByteToMessageDecoder implements ResponsePa
                             .formatted(header.version(), version));
         }
         if (in.readableBytes() >= Frame.BYTES + header.length()) {
-            deliver(to, header, Frame.body(in, header));
+            deliver(to, header, Frame.body(in, header), Frame.BYTES + header.length());
         } else {
             in.skipBytes(Frame.HEADER_BYTES);
             partial = new PartialFrame(header);
@@ -218,8 +235,7 @@ final class InboundConnection extends ByteToMessageDecoder implements ResponsePa
         var _ = context.fireChannelReadComplete();
     }
 
-    private void deliver(Receiver to, Frame.Header head, ByteBuffer body) {
-        int frameBytes = Frame.BYTES + head.length();
+    private void deliver(Receiver to, Frame.Header head, ByteBuffer body, int frameBytes) {
         counters.received.increment();
         counters.receivedBytes.add(frameBytes);
         long now = shared.nanoTime().getAsLong();
@@ -231,7 +247,7 @@ final class InboundConnection extends ByteToMessageDecoder implements ResponsePa
             return;
         }
         long bytes = Frame.BYTES + (long) body.remaining();
-        Route route = head.routed() ? Route.read(body) : null;
+        Message message = head.toMessage(body, now + life, this);
         budget.take(bytes);
         if (lane != Lane.URGENT) {
             shared.inbound().take(bytes);
@@ -239,21 +255,7 @@ final class InboundConnection extends ByteToMessageDecoder implements ResponsePa
         if (tooMuch()) {
             pause();
         }
-        Verb verb = Verb.of(head.verb());
-        to.onMessage(
-                from,
-                new Message(
-                        verb,
-                        head.version(),
-                        head.kind(),
-                        head.id(),
-                        head.epoch(),
-                        now + life,
-                        body,
-                        route,
-                        this,
-                        head.serviceLevel()),
-                () -> handled(bytes, frameBytes));
+        to.onMessage(from, message, () -> handled(bytes, frameBytes));
     }
 
     private boolean tooMuch() {
@@ -292,12 +294,10 @@ final class InboundConnection extends ByteToMessageDecoder implements ResponsePa
     }
 
     private void resume() {
-        if (!tooMuch()) {
-            if (paused) {
-                paused = false;
-                counters.pausedNanos.add(shared.nanoTime().getAsLong() - pausedNanos);
-            }
-            var _ = channel.config().setAutoRead(true);
+        if (paused && !tooMuch()) {
+            paused = false;
+            counters.pausedNanos.add(shared.nanoTime().getAsLong() - pausedNanos);
+            decodeBuffered();
         }
     }
 

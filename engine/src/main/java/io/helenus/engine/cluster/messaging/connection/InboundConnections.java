@@ -39,7 +39,8 @@ final class InboundConnections {
     /// been noticed here.
     ///
     /// @return null if there are too many
-    @Nullable InboundConnection accept(Handshake.Greeting greeting, int version, Channel channel) {
+    @Nullable InboundConnection accept(
+            Handshake.Greeting greeting, Negotiated negotiated, Channel channel) {
         Key key = new Key(greeting.from(), greeting.lane(), greeting.number());
         InboundConnection before = byKey.get(key);
         boolean isExempt =
@@ -60,7 +61,7 @@ final class InboundConnections {
                         this,
                         greeting.from(),
                         greeting.lane(),
-                        version,
+                        negotiated,
                         channel,
                         peer.counters(greeting.lane()),
                         true);
@@ -73,7 +74,7 @@ final class InboundConnections {
         if (replaced != null) {
             replaced.close();
         }
-        peer.negotiated(version);
+        peer.negotiated(negotiated.version());
         peer.isBack();
         onContact.run();
         return accepted;
@@ -81,9 +82,14 @@ final class InboundConnections {
 
     /// Reads the answers on a connection that this node has made.
     InboundConnection answers(
-            Endpoint from, Lane lane, int version, Channel channel, LaneCounters counters) {
+            Endpoint from,
+            Lane lane,
+            Negotiated negotiated,
+            Channel channel,
+            LaneCounters counters) {
         InboundConnection made =
-                new InboundConnection(shared, this, from, lane, version, channel, counters, false);
+                new InboundConnection(
+                        shared, this, from, lane, negotiated, channel, counters, false);
         answering.add(made);
         var _ = channel.closeFuture().addListener(_ -> answering.remove(made));
         return made;

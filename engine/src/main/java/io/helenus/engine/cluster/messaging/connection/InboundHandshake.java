@@ -93,9 +93,10 @@ final class InboundHandshake extends ByteToMessageDecoder {
             refuse(context, refusal.status(), refusal.reason());
             return;
         }
-        boolean compress = greeting.compress() && shared.options().compress();
+        boolean compress = greeting.compress() && shared.options().allowsCompression();
         int version = Math.min(greeting.newest(), MessagingVersion.CURRENT);
-        InboundConnection connection = connections.accept(greeting, version, context.channel());
+        InboundConnection connection =
+                connections.accept(greeting, new Negotiated(version, compress), context.channel());
         if (connection == null) {
             refuse(
                     context,

@@ -83,6 +83,7 @@ public final class InternodeServer implements AutoCloseable {
                         .childOption(ChannelOption.SO_KEEPALIVE, true)
                         .childOption(ChannelOption.TCP_NODELAY, true)
                         .childOption(ChannelOption.AUTO_READ, false)
+                        .childOption(ChannelOption.RECVBUF_ALLOCATOR, Sockets.receiveBuffers())
                         .childHandler(
                                 new ChannelInitializer<>() {
                                     @Override

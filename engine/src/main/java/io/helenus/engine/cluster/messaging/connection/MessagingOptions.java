@@ -1,5 +1,6 @@
 package io.helenus.engine.cluster.messaging.connection;
 
+import io.helenus.engine.cluster.messaging.InternodeCompression;
 import java.time.Duration;
 
 /// The limits and timeouts of internode messaging.
@@ -10,7 +11,7 @@ import java.time.Duration;
 /// @param inboundBytesMax bytes received on one connection and not handled yet; a single message may exceed it
 /// @param inboundBytesTotalMax the same for all connections together, excluding urgent lanes
 /// @param inboundConnectionsMax concurrent connections from nodes that are not members of the cluster
-/// @param compress whether payloads of the large lane are compressed
+/// @param compression the peers to which payloads are compressed
 /// @param connectTimeout for the connection and the handshake, each
 /// @param backoffMin the delay before the second attempt to connect
 /// @param backoffMax the longest delay between two attempts
@@ -22,7 +23,7 @@ public record MessagingOptions(
         long inboundBytesMax,
         long inboundBytesTotalMax,
         int inboundConnectionsMax,
-        boolean compress,
+        InternodeCompression compression,
         Duration connectTimeout,
         Duration backoffMin,
         Duration backoffMax,
@@ -48,6 +49,25 @@ public record MessagingOptions(
         return Math.multiplyExact(2, inboundConnectionsMax);
     }
 
+    public MessagingOptions withCompression(InternodeCompression changed) {
+        return new MessagingOptions(
+                messageBytesMax,
+                queueBytesMax,
+                queueBytesTotalMax,
+                inboundBytesMax,
+                inboundBytesTotalMax,
+                inboundConnectionsMax,
+                changed,
+                connectTimeout,
+                backoffMin,
+                backoffMax,
+                stallTimeout);
+    }
+
+    boolean allowsCompression() {
+        return compression != InternodeCompression.NONE;
+    }
+
     private static void atLeast(String name, long value, long min) {
         if (value < min) {
             throw new IllegalArgumentException(
@@ -66,7 +86,7 @@ public record MessagingOptions(
                 Math.min(total, 8 * MIB),
                 total,
                 CONNECTIONS_MAX,
-                true,
+                InternodeCompression.RACK,
                 Duration.ofSeconds(5),
                 Duration.ofMillis(100),
                 Duration.ofSeconds(10),

@@ -99,6 +99,7 @@ public final class NettyTransport implements MessageTransport, AutoCloseable {
                                 (int) options.connectTimeout().toMillis())
                         .option(ChannelOption.TCP_NODELAY, true)
                         .option(ChannelOption.SO_KEEPALIVE, true)
+                        .option(ChannelOption.RECVBUF_ALLOCATOR, Sockets.receiveBuffers())
                         .option(ChannelOption.WRITE_BUFFER_WATER_MARK, WATER_MARKS);
         shared =
                 new TransportShared(

@@ -58,9 +58,8 @@ final class OutboundConnection extends ByteToMessageDecoder {
             lane.connected(
                     attempt,
                     context.channel(),
-                    reply.version(),
-                    reply.hostId(),
-                    greeting.compress() && reply.compress());
+                    new Negotiated(reply.version(), greeting.compress() && reply.compress()),
+                    reply.hostId());
             var _ = context.pipeline().remove(this);
         }
     }

@@ -66,9 +66,7 @@ final class OutboundLane {
     private @Nullable Channel channel;
     private volatile @Nullable String lastFailure; // others may look
     private int attempt; // tells timers of earlier attempts apart
-    private int version; // negotiated for the current connection
     private @Nullable UUID peerHostId; // presented on the current connection
-    private boolean compress;
     private boolean sweeping;
     private boolean isRetiring;
     private long connectedNanos;
@@ -178,7 +176,7 @@ final class OutboundLane {
     }
 
     private Handshake.Greeting greeting() {
-        boolean wanted = lane == Lane.LARGE && shared.options().compress();
+        boolean wanted = lane != Lane.URGENT && shared.options().allowsCompression();
         return new Handshake.Greeting(
                 lane, number, wanted, shared.clusterName(), shared.self(), to);
     }
@@ -190,17 +188,12 @@ final class OutboundLane {
     }
 
     /// The other side welcomes this node.
-    void connected(
-            int ofAttempt,
-            Channel made,
-            int negotiated,
-            @Nullable UUID hostId,
-            boolean compressing) {
+    void connected(int ofAttempt, Channel made, Negotiated negotiated, @Nullable UUID hostId) {
         if (ofAttempt != attempt || state != State.CONNECTING) {
             var _ = made.close();
             return;
         }
-        String tooOld = shared.tooOld(to, negotiated);
+        String tooOld = shared.tooOld(to, negotiated.version());
         if (tooOld != null) {
             failed(ofAttempt, DropReason.REFUSED, tooOld);
             return;
@@ -208,13 +201,12 @@ final class OutboundLane {
         counters.connections.increment();
         state = State.CONNECTED;
         lastFailure = null;
-        version = negotiated;
+        queue.connected(negotiated);
         peerHostId = hostId;
-        peer.negotiated(negotiated);
+        peer.negotiated(negotiated.version());
         if (lane == Lane.URGENT && ofAttempt > 1) {
             peer.probeConnections();
         }
-        compress = compressing;
         connectedNanos = shared.nanoTime().getAsLong();
         LOG.debug("Connected to {} ({})", to, lane);
         // Answers come on the same connection.
@@ -261,6 +253,7 @@ final class OutboundLane {
         attempt++; // the end of this connection is no failure
         state = State.IDLE;
         var _ = Objects.requireNonNull(channel).close();
+        queue.disconnected();
         channel = null;
     }
 
@@ -271,6 +264,7 @@ final class OutboundLane {
         }
         boolean wasConnected = state == State.CONNECTED;
         state = State.WAITING;
+        queue.disconnected();
         Channel old = channel;
         channel = null;
         if (old != null) {
@@ -381,7 +375,7 @@ final class OutboundLane {
         } else if (mismatch != null) {
             queue.dropAll(DropReason.UNREACHABLE, mismatch);
         } else if (target != null) {
-            queue.write(target, version, compress, everything);
+            queue.write(target, everything);
         }
     }
 

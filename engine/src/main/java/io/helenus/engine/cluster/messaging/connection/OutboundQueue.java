@@ -1,5 +1,6 @@
 package io.helenus.engine.cluster.messaging.connection;
 
+import io.helenus.engine.cluster.messaging.Distance;
 import io.helenus.engine.cluster.messaging.Message;
 import io.helenus.engine.cluster.messaging.MessageTransport.DropReason;
 import io.helenus.engine.cluster.messaging.MessageTransport.Receiver;
@@ -22,9 +23,6 @@ import org.jspecify.annotations.Nullable;
 /// The messages queued for one connection. The event loop writes all queued messages as one buffer, with one flush. Any
 /// thread may add messages.
 final class OutboundQueue {
-    private static final int BUFFER_BYTES =
-            64 << 10; // a buffer that has so many is given to the socket
-
     private final TransportShared shared;
     private final Endpoint to;
     private final Lane lane;
@@ -36,6 +34,9 @@ final class OutboundQueue {
     private final AtomicBoolean woken = new AtomicBoolean();
 
     // Of the event loop.
+    private @Nullable MessageEncoder encoder; // null without a connection
+    private int version;
+    private boolean allowsCompression;
     private int lastBufferBytes;
     private long inFlight; // bytes given to the connection and not yet taken by the socket
     private long progressNanos; // when it last took some
@@ -64,6 +65,18 @@ final class OutboundQueue {
                     woken.set(false);
                     drain.run();
                 };
+    }
+
+    /// Starts to encode for a new connection. Messages of a newer version than its own are dropped.
+    void connected(Negotiated negotiated) {
+        encoder = negotiated.newEncoder(lane);
+        version = negotiated.version();
+        allowsCompression = negotiated.allowsCompression();
+    }
+
+    /// Frees the connection's compression state.
+    void disconnected() {
+        encoder = null;
     }
 
     private static long bytes(Message message) {
@@ -141,13 +154,12 @@ final class OutboundQueue {
 
     /// Writes what the connection has room for, and flushes.
     ///
-    /// @param version negotiated for the connection; messages encoded for a newer one are dropped
     /// @param everything whether there is room or not
-    void write(Channel target, int version, boolean compress, boolean everything) {
+    void write(Channel target, boolean everything) {
         boolean wrote = false;
         long now = shared.nanoTime().getAsLong();
-        while (everything || target.isWritable()) {
-            Buffer buffer = fill(target, version, compress, now);
+        while (encoder != null && !queue.isEmpty() && (everything || target.isWritable())) {
+            Buffer buffer = fill(target, encoder, now);
             if (buffer == null) {
                 break;
             }
@@ -174,6 +186,16 @@ final class OutboundQueue {
             this.frames = frames;
         }
 
+        /// Attributes the bytes since the previous call to the purpose of the last message.
+        void meter(Distance distance) {
+            Receiver receiver = shared.receiverNow();
+            if (receiver != null) {
+                receiver.onSent(
+                        messages.getLast().purpose(), distance, frames.readableBytes() - length);
+            }
+            length = frames.readableBytes();
+        }
+
         @Override
         public void operationComplete(ChannelFuture done) {
             inFlight -= bytes;
@@ -193,9 +215,11 @@ final class OutboundQueue {
     }
 
     /// Null if nothing waits.
-    private @Nullable Buffer fill(Channel target, int version, boolean compress, long now) {
+    private @Nullable Buffer fill(Channel target, MessageEncoder format, long now) {
+        Distance distance = shared.hosts().distanceTo(to);
+        boolean compress = allowsCompression && shared.options().compression().appliesTo(distance);
         Buffer buffer = null;
-        while (buffer == null || buffer.bytes < BUFFER_BYTES) {
+        while (buffer == null || buffer.bytes < Batch.FULL_BYTES) {
             Message message = queue.poll();
             if (message == null) {
                 break;
@@ -212,11 +236,14 @@ final class OutboundQueue {
             }
             if (buffer == null) {
                 long expected =
-                        Math.clamp(queue.isEmpty() ? 0 : 2L * lastBufferBytes, 256, BUFFER_BYTES);
+                        Math.clamp(
+                                queue.isEmpty() ? 0 : 2L * lastBufferBytes, 256, Batch.FULL_BYTES);
                 int capacity = (int) Math.max(bytes, expected);
                 buffer = new Buffer(target.alloc().directBuffer(capacity));
+            } else if (message.purpose() != buffer.messages.getLast().purpose()) {
+                buffer.meter(distance);
             }
-            Frame.encode(buffer.frames, message, compress, now);
+            format.append(buffer.frames, message, compress, now);
             if (message.deadlineNanos() - latestDeadlineNanos > 0) {
                 latestDeadlineNanos = message.deadlineNanos();
             }
@@ -224,7 +251,8 @@ final class OutboundQueue {
             buffer.bytes += bytes;
         }
         if (buffer != null) {
-            buffer.length = buffer.frames.readableBytes();
+            format.finish(buffer.frames);
+            buffer.meter(distance);
             lastBufferBytes = buffer.length;
         }
         return buffer;

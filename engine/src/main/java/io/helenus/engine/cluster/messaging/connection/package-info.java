@@ -9,6 +9,8 @@
 /// | `Peer`, `Lane`, `OutboundLane`, `OutboundQueue`, `OutboundConnection` | connect to a peer, queue messages and send them |
 /// | `SmallLaneLimit` | makes event loops share connections in a large cluster |
 /// | `Hello`, `Handshake`, `Frame`, `PayloadCompression` | the wire formats |
+/// | `Batch`, `BatchEncoder`, `BatchDecoder` | the compact format of the small lane |
+/// | `Negotiated`, `MessageEncoder` | choose between frames and batches for a connection |
 /// | `MessagingOptions` | limits and reconnection delays |
 /// | `InternodeTls`, `OutboundTlsGate` | encrypt connections, and bind a peer's certificate to its address |
 /// | `HostDirectory` | the host id to expect at an address |

@@ -112,6 +112,14 @@ public record ReadRequest(
                 table, rowsMax, bytesMax, grace, ranges, profiled, columns, selected, gaps);
     }
 
+    /// Whether an encoded request has [GracePeriod#OF_SYNC], as those of repair do.
+    public static boolean isOfSync(ByteBuffer encoded) {
+        int graceAt = encoded.position() + HEADER_BYTES - Integer.BYTES;
+        return encoded.remaining() >= HEADER_BYTES
+                && encoded.getInt(graceAt - Integer.BYTES) == GracePeriod.OF_SYNC.nowSeconds()
+                && encoded.getInt(graceAt) == GracePeriod.OF_SYNC.graceSeconds();
+    }
+
     /// Whether replicas omit the rows that a condition rejects.
     public boolean isFiltered() {
         return selection != null && selection.filter() != null;

@@ -11,6 +11,7 @@ import io.helenus.engine.cluster.messaging.connection.Handshake.Greeting;
 import io.helenus.engine.cluster.messaging.connection.Handshake.Reply;
 import io.helenus.engine.cluster.messaging.connection.Handshake.Status;
 import io.helenus.engine.server.transport.Eventually;
+import io.helenus.engine.server.transport.IoTransport;
 import io.helenus.engine.server.transport.Leaks;
 import io.helenus.gossip.Endpoint;
 import io.netty.buffer.ByteBuf;
@@ -87,7 +88,11 @@ final class BadInputTest {
     }
 
     private Greeting greeting(Lane lane) {
-        return new Greeting(lane, 0, false, "test", STRANGER, node().self());
+        return greeting(lane, MessagingVersion.V8);
+    }
+
+    private Greeting greeting(Lane lane, int version) {
+        return new Greeting(version, lane, 0, false, "test", STRANGER, node().self());
     }
 
     private static byte[] bytes(ByteBuffer buffer) {
@@ -125,9 +130,14 @@ final class BadInputTest {
         return Handshake.reply(Objects.requireNonNull(Handshake.take(rest)));
     }
 
+    /// Negotiates a version that has frames on all lanes.
     private void welcome(Socket socket, Lane lane) throws IOException {
+        welcome(socket, greeting(lane));
+    }
+
+    private static void welcome(Socket socket, Greeting greeting) throws IOException {
         socket.getOutputStream().write(hello(1, Hello.MESSAGES));
-        socket.getOutputStream().write(bytes(Handshake.encode(greeting(lane))));
+        socket.getOutputStream().write(bytes(Handshake.encode(greeting)));
         DataInputStream in = new DataInputStream(socket.getInputStream());
         byte[] head = in.readNBytes(Hello.BYTES + Short.BYTES);
         assertThat(head[5]).isEqualTo((byte) Hello.ACCEPTED);
@@ -389,6 +399,56 @@ final class BadInputTest {
         }
         assertThat(node().nextReceived().message().id()).isEqualTo(1);
         assertThat(node().received).isEmpty();
+    }
+
+    private static byte[] batch(BatchEncoder encoder, long id) {
+        return BatchTest.encode(encoder, true, BatchTest.request(Verb.WRITE, id, new byte[60_000]));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3, 5, 9, 14})
+    void aDamagedBatchClosesOnlyItsConnection(int at) throws Exception {
+        BatchEncoder encoder = new BatchEncoder();
+        try (Socket socket = connect();
+                Socket other = connect()) {
+            welcome(socket, greeting(Lane.SMALL, MessagingVersion.V9));
+            welcome(other, greeting(Lane.URGENT, MessagingVersion.V9));
+            write(socket, batch(encoder, 1));
+            byte[] damaged = batch(encoder, 2);
+            damaged[at] ^= 0x40;
+            write(socket, damaged);
+            write(socket, batch(encoder, 3));
+            assertThat(untilClosed(socket)).isEmpty();
+            write(other, frame(4, new byte[0]));
+            assertThat(node().nextReceived().message().id()).isEqualTo(1);
+            assertThat(node().nextReceived().message().id()).isEqualTo(4);
+        }
+    }
+
+    @Test
+    void batchesOfOneReadExpandOnlyAsTheyAreHandled() throws Exception {
+        int count = 200;
+        BatchEncoder encoder = new BatchEncoder();
+        ByteArrayOutputStream batches = new ByteArrayOutputStream();
+        for (int id = 1; id <= count; id++) {
+            batches.write(batch(encoder, id));
+        }
+        Endpoint address = TestPeer.free("127.0.0.1");
+        try (TestPeer slow =
+                        TestPeer.start(
+                                "test", address, TestPeer.options(), IoTransport.AUTO, false);
+                Socket socket = new Socket(address.address(), address.port())) {
+            welcome(socket, new Greeting(Lane.SMALL, 0, true, "test", STRANGER, address));
+            write(socket, batches.toByteArray());
+            Eventually.until("the budget is used up", () -> slow.received.size() >= 5);
+            for (int id = 1; id <= count; id++) {
+                TestPeer.Received next = slow.nextReceived();
+                assertThat(next.message().id()).isEqualTo(id);
+                assertThat(slow.received.size() * 60_000L)
+                        .isLessThan(TestPeer.options().inboundBytesMax());
+                next.done().run();
+            }
+        }
     }
 
     /// A header whose checksum is right, with a length that is a lie: nothing is allocated for it.

@@ -2,6 +2,7 @@ package io.helenus.engine.cluster.messaging.connection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.helenus.engine.cluster.messaging.InternodeCompression;
 import io.helenus.engine.cluster.messaging.Message;
 import io.helenus.engine.cluster.messaging.Message.Kind;
 import io.helenus.engine.cluster.messaging.MessageTransport.DropReason;
@@ -101,7 +102,8 @@ final class NettyTransportTest {
                         new byte[Lane.SMALL_BYTES_MAX + 1],
                         new byte[1 << 20],
                         random);
-        try (TestPeer a = TestPeer.start("test", here, TestPeer.options(), io, true);
+        MessagingOptions compressing = TestPeer.options().withCompression(InternodeCompression.ALL);
+        try (TestPeer a = TestPeer.start("test", here, compressing, io, true);
                 TestPeer b = TestPeer.start("test", there, TestPeer.options(), io, true)) {
             for (Verb verb : List.of(Verb.GOSSIP, Verb.UNKNOWN)) {
                 for (byte[] payload : payloads) {
@@ -266,7 +268,7 @@ final class NettyTransportTest {
                         256 << 10,
                         512 << 10,
                         32,
-                        true,
+                        InternodeCompression.RACK,
                         Duration.ofSeconds(5),
                         Duration.ofHours(1),
                         Duration.ofHours(1),
@@ -404,7 +406,7 @@ final class NettyTransportTest {
                         256 << 10,
                         512 << 10,
                         32,
-                        true,
+                        InternodeCompression.RACK,
                         Duration.ofMillis(50),
                         Duration.ofMillis(5),
                         Duration.ofMillis(100),
@@ -430,7 +432,7 @@ final class NettyTransportTest {
                         1,
                         512 << 10,
                         32,
-                        true,
+                        InternodeCompression.RACK,
                         Duration.ofSeconds(5),
                         Duration.ofMillis(5),
                         Duration.ofMillis(100),

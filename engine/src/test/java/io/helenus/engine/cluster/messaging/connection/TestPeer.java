@@ -1,5 +1,6 @@
 package io.helenus.engine.cluster.messaging.connection;
 
+import io.helenus.engine.cluster.messaging.InternodeCompression;
 import io.helenus.engine.cluster.messaging.Message;
 import io.helenus.engine.cluster.messaging.MessageTransport;
 import io.helenus.engine.cluster.messaging.MessageTransport.DropReason;
@@ -132,7 +133,7 @@ final class TestPeer implements AutoCloseable {
                 256 << 10,
                 512 << 10,
                 32,
-                true,
+                InternodeCompression.RACK,
                 Duration.ofSeconds(5),
                 Duration.ofMillis(5),
                 Duration.ofMillis(100),

@@ -71,7 +71,7 @@ final class SimulatedSocket {
             splitter =
                     new FrameSplitter(
                             Math.min(versionOf(process.host), versionOf(peer.process.host)));
-            peer.splitter = new FrameSplitter(MessagingVersion.CURRENT);
+            peer.splitter = splitter.reverse();
         }
         hasSent = true;
         if (splitter == null) {
@@ -97,11 +97,11 @@ final class SimulatedSocket {
                                             process.host, peer.process.host, frame)));
         }
         if (delay == MessageFilter.DELIVER) {
-            transmit(frame);
+            transmit(splitter.encode(frame));
         } else if (delay == MessageFilter.FAIL) {
-            transmit(FrameSplitter.withUnknownVerb(frame));
+            transmit(splitter.encode(FrameSplitter.withUnknownVerb(frame)));
         } else {
-            network.world.after(delay, () -> transmit(frame));
+            network.world.after(delay, () -> transmit(splitter.encode(frame)));
         }
     }
 

@@ -281,7 +281,7 @@ final class LargeRowsTest {
                         usual.inboundBytesMax(),
                         usual.inboundBytesTotalMax(),
                         usual.inboundConnectionsMax(),
-                        usual.compress(),
+                        usual.compression(),
                         usual.connectTimeout(),
                         usual.backoffMin(),
                         usual.backoffMax(),
