@@ -22,6 +22,8 @@ single              15  compare.sh --rounds 1 --rows 1000000 --only write,read,l
 shapes              25  shapes.sh --peer PEER
 shapes-three        30  shapes.sh --nodes 3 --peer PEER
 shapes-uncached     13  shapes.sh --cache 8 --peer PEER
+traffic              8  traffic.sh --servers helenus,helenus-one-rack,baseline,cassandra-none,cassandra-all --peer PEER
+traffic-cpu          4  traffic.sh --servers helenus,helenus-one-rack,baseline-one-rack --in-flight 32 --rounds 5 --warmup 2 --seconds 2.5
 queue                4  shapes.sh --queue range
 tail                30  tail.py --servers helenus baseline cassandra
 limited-disk        23  tail.py --iops 3000 --rate 3000 --runs 1 --seconds 1200

@@ -30,7 +30,8 @@ record Measurement(long requests, double seconds, CpuTimes.Usage cpu) {
         }
     }
 
-    private static Measurement measure(
+    /// Measures a shape that is prepared and warm.
+    static Measurement measure(
             Server server, Shape shape, List<PipelinedClient> connections, double seconds)
             throws IOException, InterruptedException {
         if (shape.includesFlush) {

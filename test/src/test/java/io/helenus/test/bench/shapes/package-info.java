@@ -7,6 +7,7 @@
 /// | `Server`, `Flusher`, `CpuTimes` | the session, flushes and CPU time of one node or cluster |
 /// | `LoadRun`, `Measurement`, `Scoreboard` | apply the load, measure it, and compare the servers |
 /// | `QueueWorkload` | passes jobs through one partition |
+/// | `TrafficBench`, `TrafficShapes` | count the bytes between nodes, for `test/bench/traffic.sh` |
 @NullMarked
 package io.helenus.test.bench.shapes;
 
