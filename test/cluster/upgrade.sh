@@ -56,6 +56,20 @@ switch_to() { # node number, checkout, further options
   step "back ${nodes[$1]} runs $2"
 }
 
+# The new release is killed, so that the old one has to replay its commit log.
+roll_back_single_node() {
+  local options=(--address "${nodes[3]}") cqlsh=("$root/tools/bin/cqlsh" "${nodes[3]}" --request-timeout 60 -e)
+  helenus=$old/tools/bin/helenus start_node single "${options[@]}"
+  stop_node single
+  start_node single "${options[@]}" "${hold[@]}"
+  "${cqlsh[@]}" "CREATE KEYSPACE ks; CREATE TABLE ks.t (k text PRIMARY KEY); INSERT INTO ks.t (k) VALUES ('held')"
+  kill_node single
+  helenus=$old/tools/bin/helenus start_node single "${options[@]}"
+  [[ $("${cqlsh[@]}" 'SELECT k FROM ks.t') = *held* ]] || fail 'A single node has lost a row in its rollback'
+  stop_node single
+  echo 'A single node has rolled back'
+}
+
 hold_and_roll_back() {
   restart_as 0 "$root" new "${hold[@]}"
   switch_to 1 "$root" "${hold[@]}"
@@ -71,6 +85,12 @@ hold_and_roll_back() {
   step 'stored the old release has read what the new one stored'
 }
 
+hold=()
+if [ "$level" -ge 7 ]; then
+  hold=(--set "hold_feature_level=$level")
+  roll_back_single_node
+fi
+
 for i in 0 1 2; do
   launch "$i" "$old" "${settings[@]}"
 done
@@ -84,9 +104,7 @@ for i in 0 1 2; do
 done
 step 'up all nodes run the old release'
 
-hold=()
-if [ "$level" -ge 7 ]; then
-  hold=(--set "hold_feature_level=$level")
+if [ ${#hold[@]} != 0 ]; then
   hold_and_roll_back
   switch_to 0 "$root" "${hold[@]}"
 else
