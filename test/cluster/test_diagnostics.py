@@ -26,11 +26,13 @@ EXPIRY = "helenus_tls_certificate_expiry_timestamp_seconds"
 @pytest.fixture(scope="module")
 def cluster() -> Iterator[SecureCluster]:
     with workspace() as (work, cleanup):
-        os.environ["HELENUS_JVM_OPTS"] += f" -Dinnocent={PASSWORD} -Dpin={NUMBER} -XX:ErrorFile={work}/{SECRET}"
+        arguments = f" -Dinnocent={PASSWORD} -Dpin={NUMBER} -XX:ErrorFile={work}/{SECRET}"
+        os.environ["HELENUS_JVM_OPTS"] += arguments
         os.environ["AWS_SECRET_ACCESS_KEY"] = SECRET
         yield SecureCluster(
-            cleanup, work / "cluster", NODES, f"backup_location=file://{work}/{SECRET}", "slow_query_log_timeout=1ms",
-            "tombstone_warn_threshold=1", "items_per_collection_warn_threshold=1",
+            cleanup, work / "cluster", NODES, f"backup_location=file://{work}/{SECRET}",
+            "slow_query_log_timeout=1ms", "tombstone_warn_threshold=1",
+            "items_per_collection_warn_threshold=1",
             "local_read_size_warn_threshold=1KiB", "user_defined_functions_enabled=true",
             "dynamic_data_masking_enabled=true", f"client_encryption_options.truststore_password={PASSWORD}")
 
@@ -45,10 +47,12 @@ def plant(session: Any) -> None:
         f" WITH comment = 'it''s; WITH caching = {VALUE}'",
         f"CREATE TABLE ks.old (k int PRIMARY KEY, v int) WITH COMPACT STORAGE AND comment = '*/ {VALUE}'",
         f"COMMENT ON COLUMN ks.t.v IS '{VALUE}'",
-        f"CREATE MATERIALIZED VIEW ks.mv AS SELECT k, caching FROM ks.t WHERE k = '{VALUE}' AND caching = {NUMBER}"
-        " PRIMARY KEY (caching, k)",
-        f"CREATE FUNCTION ks.f(a text) CALLED ON NULL INPUT RETURNS text LANGUAGE java AS $$return \"{SECRET}\";$$",
-        f"INSERT INTO ks.t (k, caching, s, v) VALUES ('{VALUE}', {NUMBER}, {{'a', '{VALUE}'}}, '{VALUE * 200}')",
+        f"CREATE MATERIALIZED VIEW ks.mv AS SELECT k, caching FROM ks.t WHERE k = '{VALUE}'"
+        f" AND caching = {NUMBER} PRIMARY KEY (caching, k)",
+        "CREATE FUNCTION ks.f(a text) CALLED ON NULL INPUT RETURNS text LANGUAGE java"
+        f" AS $$return \"{SECRET}\";$$",
+        "INSERT INTO ks.t (k, caching, s, v)"
+        f" VALUES ('{VALUE}', {NUMBER}, {{'a', '{VALUE}'}}, '{VALUE * 200}')",
         f"DELETE FROM ks.t WHERE k = '{VALUE}' AND caching IN (1, 2, 3)",
         *[f"SELECT * FROM ks.t WHERE k = '{VALUE}' AND caching <= {NUMBER}"] * 3,
     ]:
@@ -77,9 +81,11 @@ def test_a_renewed_certificate_replaces_its_series(cluster: SecureCluster) -> No
 
 
 def test_the_alert_fires_in_the_last_two_weeks(tmp_path: Path) -> None:
-    series = [{"series": f'{EXPIRY}{{subject="{days}"}}', "values": f"{days * 86400}+0x10"} for days in (0, 13, 15)]
-    check = {"expr": 'count by (subject) (ALERTS{alertname="HelenusCertificateExpiring", alertstate="firing"})',
-             "eval_time": "9m", "exp_samples": [{"labels": f'{{subject="{days}"}}', "value": 1} for days in (0, 13)]}
+    series = [{"series": f'{EXPIRY}{{subject="{days}"}}', "values": f"{days * 86400}+0x10"}
+              for days in (0, 13, 15)]
+    firing = 'ALERTS{alertname="HelenusCertificateExpiring", alertstate="firing"}'
+    check = {"expr": f"count by (subject) ({firing})", "eval_time": "9m",
+             "exp_samples": [{"labels": f'{{subject="{days}"}}', "value": 1} for days in (0, 13)]}
     (tmp_path / "test.yaml").write_text(json.dumps({
         "rule_files": [str(ROOT / "conf/monitoring/alerts.yaml")],
         "tests": [{"interval": "1m", "input_series": series, "promql_expr_test": [check]}]}))
@@ -88,7 +94,8 @@ def test_the_alert_fires_in_the_last_two_weeks(tmp_path: Path) -> None:
 
 def test_the_archive_has_each_live_node_and_nothing_planted(cluster: SecureCluster, tmp_path: Path) -> None:
     plant(cluster.connect())
-    cluster.admin(NODES[0], "flush", {})
+    for node in NODES:
+        cluster.admin(node, "flush", {})
     refused = tmp_path / "refused.zip"
     helenus("diagnostics", "--host", NODES[0], "-u", PASSWORD, "-pw", "swapped", "-o", refused, code=1)
     assert not refused.exists()
@@ -98,12 +105,13 @@ def test_the_archive_has_each_live_node_and_nothing_planted(cluster: SecureClust
     full_logs = "".join(log.read_text() for log in cluster.directory.glob("*/logs/helenus.log"))
     assert all(planted in full_logs for planted in (VALUE, NUMBER, SECRET))
     for name, text in files.items():
-        for absent in ("planted", b"planted".hex(), NUMBER, cluster.superuser[1], "PRIVATE KEY", "Not collected"):
+        assert "Not collected" not in text, name
+        for absent in ("planted", b"planted".hex(), NUMBER, cluster.superuser[1], "PRIVATE KEY"):
             assert not re.findall(f"(?im)^.*{re.escape(absent)}", text), name
     for name, parts in {
         "node.json": ["-Dinnocent=?", "-Xmx256m"],
         "settings.txt": ["\ntombstone_warn_threshold: 1\n", "PasswordAuthenticator", "file://<REDACTED>"],
-        "schema.cql": ["'dc1': '2'", "vector<float, 3>", "comment = ?", "gc_grace_seconds = 864000", "TABLE ks.old"],
+        "schema.cql": ["'dc1': '2'", "vector<float, 3>", "comment = ?", "= 864000", "TABLE ks.old"],
         "ring.json": NODES,
         "metrics.txt": [EXPIRY],
         "threads.txt": ["helenus-admin"],
@@ -111,6 +119,7 @@ def test_the_archive_has_each_live_node_and_nothing_planted(cluster: SecureClust
     }.items():
         for part in parts:
             assert part in files[f"{NODES[1]}_7000/{name}"]
+    assert "Table ks.t: flushed" in "".join(files.values())
     assert "exists" in helenus("diagnostics", "--host", NODES[0], "-o", tmp_path / "all.zip", code=1)
 
     cluster.command("kill", NODES[2])

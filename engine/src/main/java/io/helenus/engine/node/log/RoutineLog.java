@@ -2,6 +2,7 @@ package io.helenus.engine.node.log;
 
 import io.helenus.engine.util.clock.MonotonicClock;
 import io.helenus.engine.util.metrics.LineBudget;
+import io.helenus.engine.util.metrics.SafeText;
 import java.util.Locale;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -28,7 +29,7 @@ final class RoutineLog {
     }
 
     /// @param bytes that it was about
-    /// @param text of its own line
+    /// @param text of its own line, under the rules of [SafeText]
     synchronized void tell(long bytes, Supplier<String> text) {
         if (!lines.take()) {
             untold++;
@@ -45,6 +46,6 @@ final class RoutineLog {
             untold = 0;
             untoldBytes = 0;
         }
-        log.info("{}", text.get());
+        log.info("{}", new SafeText(text.get()));
     }
 }

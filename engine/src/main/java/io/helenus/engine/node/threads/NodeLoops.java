@@ -8,6 +8,7 @@ import io.helenus.engine.server.transport.EventLoops;
 import io.helenus.engine.server.transport.TransportOptions;
 import io.helenus.engine.util.clock.MonotonicClock;
 import io.helenus.engine.util.loop.HandoffMonitor;
+import io.helenus.engine.util.metrics.SafeText;
 import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.Future;
 import java.io.IOException;
@@ -29,7 +30,7 @@ public final class NodeLoops implements AutoCloseable {
     public NodeLoops(TransportOptions options, MonotonicClock nanoTime) {
         this.options = options;
         // Not a warning: a busy host, or loading classes after a start, also stalls a loop.
-        watchdog = new LoopWatchdog(nanoTime, LOG::info);
+        watchdog = new LoopWatchdog(nanoTime, line -> LOG.info("{}", new SafeText(line)));
         handoffs = new HandoffMonitor(nanoTime, NodeThreads.factory("helenus-handoff"));
     }
 

@@ -8,6 +8,7 @@ import io.helenus.engine.cluster.placement.ReplicaNode;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.storage.TableName;
 import io.helenus.engine.storage.TableStore;
+import io.helenus.engine.util.metrics.SafeText;
 import io.helenus.engine.util.metrics.UserText;
 import io.helenus.gossip.Endpoint;
 import io.helenus.gossip.ring.Member;
@@ -133,7 +134,7 @@ final class LogRedactor {
                     ClusterNode _,
                     ReplicaNode _ ->
                     value.toString();
-            case TableSchema _, TableStore _, TableName _ -> value.toString();
+            case TableSchema _, TableStore _, TableName _, SafeText _ -> value.toString();
             case String _, UserText _ -> phrases(value.toString(), callers);
             case Throwable thrown -> thrown.getClass().getName();
             default -> "?";
