@@ -133,7 +133,6 @@ final class ViewConvergenceTest {
                 4,
                 ITEMS + " WITH transactional_mode = 'full'",
                 COMPUTED.formatted("local_index", "k, g"));
-        script.postAll("/v1/autocompaction/disable"); // it would change the counts of partitions
         for (int k = 0; k < KEYS; k++) {
             write(script, PUT.formatted(k), k);
         }
@@ -149,9 +148,12 @@ final class ViewConvergenceTest {
                     write(script, PUT.formatted(-k), k);
                 }
                 script.postAll("/v1/flush");
-                assertThat(flushedPartitions(script, "local_index"))
-                        .isEqualTo(flushedPartitions(script, "items"))
-                        .allMatch(count -> count >= 2 * KEYS - KEYS / 2);
+                script.postAll("/v1/compact"); // so that each partition counts once
+                List<Long> indexed = flushedPartitions(script, "local_index");
+                assertThat(indexed).isEqualTo(flushedPartitions(script, "items"));
+                assertThat(indexed.stream().mapToLong(Long::longValue).sum())
+                        .as("more copies than the natural replicas alone can have")
+                        .isGreaterThan(3 * 2 * KEYS);
             }
             script.define(COMPUTED.formatted("global_index", "g, k"));
         }
