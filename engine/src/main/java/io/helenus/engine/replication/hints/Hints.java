@@ -569,7 +569,7 @@ public final class Hints {
             hosts.remove(host.host);
         }
         int doublings = isLeaving ? Math.min(host.failures, LEAVING_FAILURES_MAX) : host.failures;
-        plan(host, all && !isLeaving && !host.hasBacklog() ? PERIOD_NANOS : RETRY.nanos(doublings));
+        plan(host, all && !isLeaving ? PERIOD_NANOS : RETRY.nanos(doublings));
         for (HostHints next : List.copyOf(waiting)) {
             if (deliveries.running() < options.deliveriesMax()) {
                 waiting.remove(next);

@@ -106,11 +106,6 @@ final class HostHints {
         backlogged.set(host, staleness());
     }
 
-    /// On the owner.
-    boolean hasBacklog() {
-        return staleness() != Staleness.NONE;
-    }
-
     private Staleness staleness() {
         HintFile first = log.first();
         if (first == null || first.number > backlogEnd) {
