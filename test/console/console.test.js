@@ -146,7 +146,7 @@ describe('the console', () => {
 
   test('shows tables with size, repair age and schema', async () => {
     await open('Tables');
-    await seeRow('Tables', 'shop.photos', /72(\.\d)? MiB/, 'Not yet');
+    await seeRow('Tables', 'shop.photos', /72(\.\d)? MiB/, /256(\.\d)? KiB/, 'Not yet');
     await seeRow('Tables', 'shop.notes', /ago$/);
     await page.getByRole('link', { name: 'shop.notes' }).click();
     await see(card('Schema'), 'CREATE TABLE shop.notes', `"${SCRIPT}" text`);

@@ -87,6 +87,8 @@ public final class OptionNames {
     /// The further keys of a map, by its class.
     public static final Map<String, List<String>> CLASS_KEYS =
             Map.of(
+                    "LZ4Compressor",
+                    List.of("columnar_windows"),
                     "ZstdCompressor",
                     List.of("compression_level"),
                     "ZstdDictionaryCompressor",

@@ -134,7 +134,7 @@ class SstableCommandTest {
             header.putInt(12, (int) crc.getValue());
             assertThat(channel.write(header.rewind(), 0)).isEqualTo(16);
         }
-        String refusal = file + " is of a newer version 7, this build reads up to 3";
+        String refusal = file + " is of a newer version 7, this build reads up to 4";
         for (String command : List.of("verify", "stats", "dump")) {
             assertThat(console.run("sstable", command, file.toString())).isEqualTo(1);
             assertThat(console.err()).isEqualTo(refusal + "\n");

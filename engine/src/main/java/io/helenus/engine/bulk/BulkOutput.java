@@ -66,7 +66,7 @@ final class BulkOutput implements AutoCloseable {
     private WindowSplitter newSplitter(@Nullable WindowSplit wanted) {
         return new WindowSplitter(
                 wanted == null ? null : wanted.limitedFor(options),
-                () -> {
+                _ -> {
                     open.add(new Sequence());
                     return open.getLast();
                 });

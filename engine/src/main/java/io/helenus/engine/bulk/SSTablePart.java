@@ -10,6 +10,7 @@ import io.helenus.sstable.file.SSTableWriter;
 import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowKeys;
 import io.helenus.sstable.model.TokensCursor;
+import io.helenus.sstable.window.WindowLayouts;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -17,8 +18,22 @@ import java.nio.file.Path;
 /// same file always yields the same bytes. Immutable and thread-safe.
 ///
 /// @param table the table that the file belongs to
-public record SSTablePart(BulkEnvironment environment, TableSchema table, TokenRanges owned) {
+/// @param layouts of the files that it writes
+public record SSTablePart(
+        BulkEnvironment environment, TableSchema table, TokenRanges owned, WindowLayouts layouts) {
     private static final long CACHE_BYTES = 1 << 20;
+
+    /// Writes rows, which every release can read.
+    public SSTablePart(BulkEnvironment environment, TableSchema table, TokenRanges owned) {
+        this(environment, table, owned, WindowLayouts.ROWS_ONLY);
+    }
+
+    /// Whether a file has to be rewritten even if all of it is owned: into the format with columns, or out of it.
+    public boolean needsConversion(Path source) throws IOException {
+        try (SSTableReader reader = open(source)) {
+            return reader.recordsLayout() != layouts.usesColumns();
+        }
+    }
 
     /// How much of a file is owned.
     public enum Extent {
@@ -60,7 +75,8 @@ public record SSTablePart(BulkEnvironment environment, TableSchema table, TokenR
                 SSTableWriter writer =
                         new SSTableWriter(
                                 environment.files().create(target),
-                                FileOptions.of(table),
+                                FileOptions.of(table)
+                                        .withLayout(layouts.of(reader.metadata().maxTimestamp())),
                                 reader.schemaHeader())) {
             writer.appendAll(cursor);
             if (writer.isEmpty()) {

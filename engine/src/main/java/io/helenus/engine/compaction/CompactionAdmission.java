@@ -69,7 +69,9 @@ record CompactionAdmission(MergeMemory memory, DiskSpaceBudget diskSpace) {
     }
 
     private List<SSTable> fitting(Plan plan) {
-        return plan.target().moves() ? plan.files() : memory.fitting(plan.files(), outputs(plan));
+        return plan.target().moves()
+                ? plan.files()
+                : memory.fitting(plan.files(), chargedOutputs(plan));
     }
 
     /// Reserves memory for each subcompaction. Those after the first take at most half of what is free.
@@ -84,7 +86,7 @@ record CompactionAdmission(MergeMemory memory, DiskSpaceBudget diskSpace) {
         List<SSTable> read = plan.target().moves() ? List.of() : plan.files();
         List<MergeMemory.Reservation> granted = new ArrayList<>();
         while (granted.size() < 2 * parts - 1) {
-            MergeMemory.Reservation next = memory.reserve(read, outputs(plan));
+            MergeMemory.Reservation next = memory.reserve(read, chargedOutputs(plan));
             if (next == null) {
                 break;
             }
@@ -118,6 +120,13 @@ record CompactionAdmission(MergeMemory memory, DiskSpaceBudget diskSpace) {
                         && table.settings().windows() != null
                         && table.sstables().size() >= TimeWindows.SSTABLES_MAX / 2;
         return isCrowded ? 1 : parts;
+    }
+
+    private static int chargedOutputs(Plan plan) {
+        boolean usesColumns =
+                plan.merges()
+                        && plan.files().getFirst().table().settings().layouts().get().usesColumns();
+        return outputs(plan) + (usesColumns ? MergeMemory.COLUMN_ENCODER_OUTPUTS : 0);
     }
 
     private static int outputs(Plan plan) {

@@ -12,6 +12,7 @@ import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.lifecycle.Arrivals;
 import io.helenus.engine.storage.read.TokenSlice;
 import io.helenus.engine.storage.verification.PurgeLimits;
+import io.helenus.sstable.columnar.BlockLayout;
 import io.helenus.sstable.file.CorruptSSTableException;
 import java.io.Closeable;
 import java.io.IOException;
@@ -143,7 +144,7 @@ final class CompactionJob {
                 plan.target().moves()
                         ? 0
                         : plan.files().stream().mapToLong(file -> file.file().bytes()).sum();
-        bytesNeeded = plan.owned() == null ? bytesTotal : 0;
+        bytesNeeded = plan.merges() ? DiskSpaceBudget.outputBytes(table, plan.files()) : 0;
     }
 
     UUID id() {
@@ -397,6 +398,7 @@ final class CompactionJob {
                             new CompactionOutput(
                                     table,
                                     table.settings().flushed().withRepairedAt(plan.repairedAt()),
+                                    _ -> BlockLayout.ROWS, // the blocks bring their own
                                     plan.cut(),
                                     plan.target().level(),
                                     () -> false));

@@ -41,6 +41,14 @@ final class DiskSpaceBudget {
         }
     }
 
+    /// The size that a merge's output may have. Columns expand if the table no longer uses them.
+    static long outputBytes(TableStore table, List<SSTable> inputs) {
+        boolean keepsColumns = table.settings().layouts().get().usesColumns();
+        return inputs.stream()
+                .mapToLong(file -> keepsColumns ? file.file().bytes() : file.bytesAsRows())
+                .sum();
+    }
+
     /// Leaves the largest files out as long as there is too little room.
     ///
     /// @param needsAll whether it is all or nothing
@@ -50,7 +58,7 @@ final class DiskSpaceBudget {
         files.sort(Comparator.comparingLong((SSTable file) -> file.file().bytes()).reversed());
         try {
             while (!files.isEmpty()) {
-                long needed = files.stream().mapToLong(file -> file.file().bytes()).sum();
+                long needed = outputBytes(table, files);
                 long usable = usable(table);
                 if (needed <= usable) {
                     return files;

@@ -71,7 +71,8 @@ final class LogicalSSTables {
         sets.forEach((key, set) -> {
             if (!key.isMixed()
                     && !set.getFirst().damaged()
-                    && CompactionCandidate.bytes(set) / set.size() >= fileBytesMin) {
+                    && set.stream().mapToLong(SSTableStats::bytesAsRows).sum() / set.size()
+                            >= fileBytesMin) {
                 Key window = new Key(0, key.state(), key.repaired(), false, key.window());
                 large.computeIfAbsent(window, _ -> new ArrayList<>()).add(key);
             }

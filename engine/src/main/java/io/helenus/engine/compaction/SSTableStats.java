@@ -12,6 +12,8 @@ package io.helenus.engine.compaction;
 /// @param repaired whether it is marked as repaired
 /// @param damaged whether it cannot be read in full, so that the data it shadows is unknown
 /// @param level its last level under leveled compaction; 0 for none
+/// @param bytesAsRows its size without the gain from columns, which makes it comparable to a flushed SSTable
+/// @param awaitsColumns whether it should be rewritten in columns now
 record SSTableStats(
         long generation,
         long bytes,
@@ -26,12 +28,49 @@ record SSTableStats(
         long writtenAtSeconds,
         boolean repaired,
         boolean damaged,
-        int level) {
+        int level,
+        long bytesAsRows,
+        boolean awaitsColumns) {
 
     /// The least part of the token range that counts: 2^-48, as in Cassandra.
     private static final double SPAN_MIN = 0x1p-48;
 
     private static final double TOKENS = 0x1p64;
+
+    /// For an SSTable that stays in rows.
+    SSTableStats(
+            long generation,
+            long bytes,
+            long firstToken,
+            long lastToken,
+            long minTimestamp,
+            long maxTimestamp,
+            long partitions,
+            long maxDropTime,
+            double droppable,
+            double hotness,
+            long writtenAtSeconds,
+            boolean repaired,
+            boolean damaged,
+            int level) {
+        this(
+                generation,
+                bytes,
+                firstToken,
+                lastToken,
+                minTimestamp,
+                maxTimestamp,
+                partitions,
+                maxDropTime,
+                droppable,
+                hotness,
+                writtenAtSeconds,
+                repaired,
+                damaged,
+                level,
+                bytes,
+                false);
+    }
 
     boolean overlaps(SSTableStats other) {
         return firstToken <= other.lastToken && other.firstToken <= lastToken;
@@ -54,7 +93,9 @@ record SSTableStats(
                 Math.max(writtenAtSeconds, next.writtenAtSeconds),
                 repaired,
                 damaged,
-                level);
+                level,
+                bytesAsRows + next.bytesAsRows,
+                awaitsColumns || next.awaitsColumns);
     }
 
     /// Which part of all tokens lies between its first and its last; of a tiny one, what its partitions

@@ -17,6 +17,7 @@ import io.helenus.sstable.model.PurgingCursor;
 import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowCursor.Kind;
 import io.helenus.sstable.model.ShadowedCursor;
+import io.helenus.sstable.window.WindowLayouts;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -84,12 +85,19 @@ final class Subcompaction implements Closeable {
                         limits.of(plan.files()),
                         outside,
                         job::isStopped);
+        WindowLayouts layouts = table.settings().layouts().get();
+        long oldest =
+                plan.files().stream()
+                        .mapToLong(file -> file.file().maxTimestamp())
+                        .min()
+                        .orElseThrow();
         output =
                 new CompactionOutput(
                         table,
                         plan.target()
-                                .withFilter(table.settings().sstable())
+                                .withFilter(layouts.shared(table.settings().sstable()))
                                 .withRepairedAt(plan.repairedAt()),
+                        timestamp -> layouts.of(cut.split() == null ? oldest : timestamp),
                         slice.equals(TokenSlice.ALL) ? cut : cut.forPart(bytesTotal),
                         plan.target().level(),
                         purge::keepsDropped);

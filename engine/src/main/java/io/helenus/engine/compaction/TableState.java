@@ -5,6 +5,7 @@ import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.verification.PurgeLimits;
 import io.helenus.sstable.file.SSTableMetadata;
 import io.helenus.sstable.model.RowKeys;
+import io.helenus.sstable.window.WindowLayouts;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -92,8 +93,9 @@ final class TableState {
     List<SSTableStats> facts(
             List<SSTable> files, long gcBefore, PurgeLimits limits, long nowNanos) {
         List<SSTableStats> facts = new ArrayList<>();
+        WindowLayouts layouts = store.settings().layouts().get();
         for (SSTable file : files) {
-            facts.add(facts(file, gcBefore, limits.lowest(file), nowNanos));
+            facts.add(facts(file, gcBefore, limits.lowest(file), nowNanos, layouts));
         }
         return facts;
     }
@@ -107,7 +109,12 @@ final class TableState {
     }
 
     /// @param verifiedBefore tombstones from this second on may be unverified
-    private SSTableStats facts(SSTable file, long gcBefore, long verifiedBefore, long nowNanos) {
+    private SSTableStats facts(
+            SSTable file,
+            long gcBefore,
+            long verifiedBefore,
+            long nowNanos,
+            WindowLayouts layouts) {
         long firstToken = RowKeys.token(file.file().firstKey(), 0);
         long lastToken = RowKeys.token(file.file().lastKey(), 0);
         boolean repaired = file.file().repairedAt() > 0;
@@ -154,6 +161,8 @@ final class TableState {
                 file.writtenAtMillis() / 1_000,
                 repaired,
                 false,
-                file.file().level());
+                file.file().level(),
+                file.bytesAsRows(),
+                layouts.isDue(metadata));
     }
 }

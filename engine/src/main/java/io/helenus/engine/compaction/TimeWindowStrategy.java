@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Time-window compaction (TWCS), for time series. An SSTable with several windows is split. The newest window is compacted
 /// by size tiers. The SSTables of an older window are merged, but a large one only with enough new data to pay for its
-/// rewrite. A window is dropped unread when it has fully expired, or else rewritten when only late rows keep it.
+/// rewrite. A window is dropped unread when it has fully expired, or else rewritten when only late rows keep it. A closed
+/// window with nothing to merge is rewritten if columns would shrink it.
 record TimeWindowStrategy(StrategyOptions.TimeWindow options, TableCompaction.Tombstones tombstones)
         implements CompactionStrategy {
     /// An SSTable of an old window is merged with smaller ones if it is at most so many times as large as they are together.
@@ -33,7 +34,7 @@ record TimeWindowStrategy(StrategyOptions.TimeWindow options, TableCompaction.To
     private static final long RECLAIMED_AGE_MIN_SECONDS = 60;
 
     private static final Comparator<SSTableStats> BY_SIZE =
-            Comparator.comparingLong(SSTableStats::bytes)
+            Comparator.comparingLong(SSTableStats::bytesAsRows)
                     .thenComparingLong(SSTableStats::generation);
 
     @Override
@@ -137,12 +138,22 @@ record TimeWindowStrategy(StrategyOptions.TimeWindow options, TableCompaction.To
                     window.getKey() >= newest || window.getKey() == current
                             ? SizeTieredStrategy.groups(window.getValue(), options.newest())
                             : groupsOfOldWindow(window.getValue());
-            for (List<SSTableStats> files : groups) {
+            for (List<SSTableStats> files :
+                    groups.isEmpty() ? awaitingColumns(window.getValue()) : groups) {
                 picks.add(
                         CompactionCandidate.of(
                                 Compactions.Kind.COMPACTION, files, OutputBoundaries.NONE));
             }
         }
+    }
+
+    private List<List<SSTableStats>> awaitingColumns(List<SSTableStats> window) {
+        List<SSTableStats> files =
+                window.stream()
+                        .filter(SSTableStats::awaitsColumns)
+                        .limit(options.newest().maxThreshold())
+                        .toList();
+        return files.isEmpty() ? List.of() : List.of(files);
     }
 
     /// The sizes of the SSTables that this leaves alone grow geometrically, so they are few.
@@ -151,7 +162,7 @@ record TimeWindowStrategy(StrategyOptions.TimeWindow options, TableCompaction.To
         int end = 0;
         long smaller = 0;
         for (int i = 0; i < files.size(); i++) {
-            long bytes = files.get(i).bytes();
+            long bytes = files.get(i).bytesAsRows();
             if (bytes < SMALL_BYTES || bytes <= smaller * SIZE_RATIO_MAX) {
                 end = i + 1;
             }

@@ -108,7 +108,8 @@ record OpenedNode(
         Settings settings = options.settings();
         stored.openArchive(agreed.service(), tasks);
         ShortageRetry retry = new ShortageRetry(nanoTime, agreed::isShuttingDown);
-        StoredTables tables = new StoredTables(engine, compacting, settings, retry);
+        StoredTables tables =
+                new StoredTables(engine, compacting, settings, retry, agreed.service());
         NodeSchema schema = NodeSchema.open(settings, timing, agreed, tables, timeUuids, ports);
         OwnShards shards = stored.loadCounterShards(agreed, metadataFiles);
         stored.replay();

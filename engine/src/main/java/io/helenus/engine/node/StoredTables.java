@@ -1,5 +1,8 @@
 package io.helenus.engine.node;
 
+import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.FeatureLevel;
+import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.config.Setting;
 import io.helenus.engine.config.Settings;
 import io.helenus.engine.error.Callbacks;
@@ -28,6 +31,7 @@ import io.helenus.engine.storage.metadatalog.MetadataHistory;
 import io.helenus.engine.storage.snapshot.TableBackup;
 import io.helenus.engine.storage.write.LogOrigin;
 import io.helenus.sstable.file.SSTableVersionException;
+import io.helenus.sstable.window.WindowLayouts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -55,6 +59,7 @@ final class StoredTables implements TableLifecycle {
     private final NodeCompaction compaction;
     private final Settings settings;
     private final ShortageRetry retry;
+    private final ClusterMetadata cluster;
 
     /// Whose files the last process had not removed when it ended.
     private final List<TableSchema> halfDropped = new ArrayList<>();
@@ -66,7 +71,9 @@ final class StoredTables implements TableLifecycle {
             StorageEngine storage,
             NodeCompaction compaction,
             Settings settings,
-            ShortageRetry retry) {
+            ShortageRetry retry,
+            ClusterMetadata cluster) {
+        this.cluster = cluster;
         this.retry = retry;
         this.storage = storage;
         this.compaction = compaction;
@@ -335,7 +342,15 @@ final class StoredTables implements TableLifecycle {
                         table.options().incrementalBackups()),
                 ColumnIndex.stored(table),
                 table.keepsSiblings(),
-                FileOptions.windows(table));
+                FileOptions.windows(table),
+                () -> layouts(table));
+    }
+
+    private WindowLayouts layouts(TableSchema table) {
+        ClusterState state = cluster.current();
+        return state == null || state.featureLevel() < FeatureLevel.EIGHT
+                ? WindowLayouts.ROWS_ONLY
+                : FileOptions.layouts(table, storage.wallMicros() / 1_000);
     }
 
     @Override

@@ -14,6 +14,7 @@ import io.helenus.sstable.model.PurgingCursor;
 import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowKeys;
 import io.helenus.sstable.window.TimeWindows;
+import io.helenus.sstable.window.WindowLayouts;
 import io.helenus.sstable.window.WindowSplit;
 import io.helenus.sstable.window.WindowSplitter;
 import java.io.Closeable;
@@ -87,7 +88,11 @@ final class FlushWriter {
                 windows == null || table.sstables().size() >= TimeWindows.SSTABLES_MAX
                         ? null
                         : WindowSplit.of(windows, WINDOWS_MAX).limitedFor(settings.flushed());
-        WindowSplitter splitter = new WindowSplitter(split, Output::new);
+        WindowLayouts layouts = settings.layouts().get();
+        SSTableOptions options = layouts.shared(settings.flushed());
+        WindowSplitter splitter =
+                new WindowSplitter(
+                        split, timestamp -> new Output(options.withLayout(layouts.of(timestamp))));
         if (windows != null) {
             // Or a few late rows would make compaction rewrite the bulk of each flush.
             splitter.reserve(
@@ -123,13 +128,18 @@ final class FlushWriter {
 
     /// One SSTable, which begins with its first item.
     private final class Output implements WindowSplitter.Output {
+        private final SSTableOptions options;
         private @Nullable SSTableWriter writer;
+
+        Output(SSTableOptions options) {
+            this.options = options;
+        }
 
         @Override
         public SSTableWriter writerFor(byte[] key, int keyOffset) throws IOException {
             SSTableWriter open = writer;
             if (open == null) {
-                open = begin().writer();
+                open = begin(options).writer();
                 writer = open;
             }
             return open;
@@ -137,14 +147,13 @@ final class FlushWriter {
     }
 
     /// Announced, so that a process that ends before the manifest has the file leaves nothing.
-    private SSTableDraft begin() throws IOException {
+    private SSTableDraft begin(SSTableOptions options) throws IOException {
         synchronized (table.tracker().fileLock()) {
             if (table.isClosed()) {
                 throw drafts.isEmpty()
                         ? new TableClosedException()
                         : new IOException("Table %s is closed".formatted(table));
             }
-            SSTableOptions options = table.settings().flushed();
             drafts.add(
                     fragments == null
                             ? table.newAnnouncedDraft(options)

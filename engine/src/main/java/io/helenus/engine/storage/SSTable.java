@@ -61,4 +61,9 @@ public final class SSTable extends TableFile {
     public TableStore table() {
         return table;
     }
+
+    /// See [SSTableReader#bytesAsRows].
+    public long bytesAsRows() {
+        return isOpen() ? reader().bytesAsRows() : file().bytes();
+    }
 }

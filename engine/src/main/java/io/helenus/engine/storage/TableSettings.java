@@ -5,8 +5,10 @@ import io.helenus.engine.storage.snapshot.TableBackup;
 import io.helenus.sstable.file.SSTableOptions;
 import io.helenus.sstable.model.DroppedCells;
 import io.helenus.sstable.window.TimeWindows;
+import io.helenus.sstable.window.WindowLayouts;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// The parts of a table's schema that storage needs. ALTER replaces them.
@@ -20,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// @param indexes the indexes of which every memtable and SSTable must have a part
 /// @param keepsSiblings whether its range deletions shadow every entry in their range, so that reads can seek past them
 /// @param windows the time windows by which a flush splits its output; null for one SSTable
+/// @param layouts supplies the block layouts of new files, which depend on the time and the cluster's feature level
 public record TableSettings(
         SSTableOptions sstable,
         Headers schemaHeader,
@@ -29,7 +32,8 @@ public record TableSettings(
         TableBackup backup,
         List<IndexedTerms> indexes,
         boolean keepsSiblings,
-        @Nullable TimeWindows windows) {
+        @Nullable TimeWindows windows,
+        Supplier<WindowLayouts> layouts) {
     /// The bytes that explain a file.
     @FunctionalInterface
     public interface Headers {
@@ -52,6 +56,30 @@ public record TableSettings(
         if (flushPeriodMillis < 0) {
             throw new IllegalArgumentException("flushPeriodMillis is " + flushPeriodMillis);
         }
+    }
+
+    /// Without columns.
+    public TableSettings(
+            SSTableOptions sstable,
+            Headers schemaHeader,
+            @Nullable DroppedCells dropped,
+            boolean durableWrites,
+            long flushPeriodMillis,
+            TableBackup backup,
+            List<IndexedTerms> indexes,
+            boolean keepsSiblings,
+            @Nullable TimeWindows windows) {
+        this(
+                sstable,
+                schemaHeader,
+                dropped,
+                durableWrites,
+                flushPeriodMillis,
+                backup,
+                indexes,
+                keepsSiblings,
+                windows,
+                () -> WindowLayouts.ROWS_ONLY);
     }
 
     /// Without time windows.
@@ -95,7 +123,8 @@ public record TableSettings(
                 backup,
                 indexes,
                 keepsSiblings,
-                windows);
+                windows,
+                layouts);
     }
 
     public TableSettings withDurableWrites(boolean durable) {
@@ -108,7 +137,8 @@ public record TableSettings(
                 backup,
                 indexes,
                 keepsSiblings,
-                windows);
+                windows,
+                layouts);
     }
 
     public TableSettings withFlushPeriodMillis(long millis) {
@@ -121,7 +151,8 @@ public record TableSettings(
                 backup,
                 indexes,
                 keepsSiblings,
-                windows);
+                windows,
+                layouts);
     }
 
     public TableSettings withBackup(TableBackup settings) {
@@ -134,7 +165,8 @@ public record TableSettings(
                 settings,
                 indexes,
                 keepsSiblings,
-                windows);
+                windows,
+                layouts);
     }
 
     public static TableSettings defaults() {

@@ -135,7 +135,7 @@ class NewerFilesTest {
     void anSSTableOfALaterReleaseEndsTheStart() throws IOException {
         Path path = file("data/ks/t-[^/]*/[0-9]+[.]sst");
         makeLaterSSTable(path);
-        assertEndsTheStart(path, "9.sst.tmp", 3);
+        assertEndsTheStart(path, "9.sst.tmp", 4);
     }
 
     /// In a running node: from elsewhere, put beside its files, or streamed.
@@ -156,7 +156,7 @@ class NewerFilesTest {
                 assertThat(table.importer().foundInPlace()).containsExactly(beside);
                 assertThatThrownBy(() -> table.importer().run(List.of(source)))
                         .hasMessage(
-                                "%1$s cannot be imported into %2$s: %1$s is of a newer version 99, this build reads up to 3"
+                                "%1$s cannot be imported into %2$s: %1$s is of a newer version 99, this build reads up to 4"
                                         .formatted(source, table.name()));
             }
             assertThat(beside).hasSameBinaryContentAs(path);

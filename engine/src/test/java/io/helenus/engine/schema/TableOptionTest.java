@@ -40,6 +40,19 @@ final class TableOptionTest {
     }
 
     @Test
+    void onlyTurningColumnsOffNeedsLevelEight() {
+        assertThat(withColumnarWindows("TRUE")).isEqualTo(TableOptions.DEFAULT);
+        assertThat(withColumnarWindows("false").requiredFeatureLevel()).isEqualTo(8);
+        assertThatThrownBy(() -> withColumnarWindows("no"))
+                .hasMessageContaining("columnar_windows should either be");
+    }
+
+    private static TableOptions withColumnarWindows(String value) {
+        return with(
+                Map.of("compression", Map.of("class", "LZ4Compressor", "columnar_windows", value)));
+    }
+
+    @Test
     void dictionaryCompressionNeedsLevelSixAndValidTrainingOptions() {
         String type = "ZstdDictionaryCompressor";
         TableOptions options =

@@ -45,6 +45,25 @@ public final class ZstdLibrary {
                 failure);
     }
 
+    /// Whether the library loads, and without the warning of a JVM that has not enabled native access. Tries only once.
+    public static boolean isSilentlyUsable() {
+        return Silent.IS_USABLE;
+    }
+
+    private static final class Silent {
+        static final boolean IS_USABLE =
+                Native.class.getModule().isNativeAccessEnabled() && loads();
+
+        private static boolean loads() {
+            try {
+                load();
+                return true;
+            } catch (IOException _) {
+                return false;
+            }
+        }
+    }
+
     private static List<String> directories() {
         return Stream.of("ZstdTempFolder", "java.io.tmpdir", DIRECTORY_PROPERTY, "user.home")
                 .map(System::getProperty)

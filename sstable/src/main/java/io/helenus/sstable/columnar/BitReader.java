@@ -46,6 +46,31 @@ final class BitReader {
         return value;
     }
 
+    /// Fills `[from, to)` with numbers of one width, each added to a base.
+    void readPacked(long[] values, int from, int to, long base, int width) {
+        if (width > PEEK_BITS) {
+            for (int i = from; i < to; i++) {
+                values[i] = base + read(width);
+            }
+            return;
+        }
+        byte[] source = bytes;
+        long mask = (1L << width) - 1;
+        int at = position;
+        for (int i = from; i < to; i++) {
+            values[i] =
+                    base
+                            + ((long) ColumnFormat.LITTLE_ENDIAN.get(source, at >>> 3) >>> (at & 7)
+                                    & mask);
+            at += width;
+        }
+        position = at;
+    }
+
+    boolean readFlag() {
+        return readFew(1) == 1;
+    }
+
     long readNumber() {
         return ColumnFormat.unzigzag(read((int) readFew(ColumnFormat.LENGTH_BITS)));
     }

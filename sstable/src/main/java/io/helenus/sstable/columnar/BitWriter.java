@@ -25,6 +25,10 @@ final class BitWriter {
         }
     }
 
+    void writeFlag(boolean isSet) {
+        write(isSet ? 1 : 0, 1);
+    }
+
     void writeNumber(long value) {
         long coded = ColumnFormat.zigzag(value);
         write(ColumnFormat.bitLength(coded), ColumnFormat.LENGTH_BITS);
@@ -35,5 +39,52 @@ final class BitWriter {
     ByteWriter finish() {
         int length = out.length() + Math.ceilDiv(pendingBits, Byte.SIZE);
         return out.writeLong(Long.reverseBytes(pending)).setLength(length);
+    }
+
+    /// Keeps the shorter of two encodings that are written one after the other. Reusable.
+    static final class Trial {
+        private final BitWriter first = new BitWriter();
+        private long firstBits;
+        private int startLength;
+        private long startPending;
+        private int startPendingBits;
+
+        /// Before the first encoding.
+        void begin(BitWriter to) {
+            startLength = to.out.length();
+            startPending = to.pending;
+            startPendingBits = to.pendingBits;
+        }
+
+        /// Of the encoding that was written last.
+        long bits(BitWriter to) {
+            return (long) Byte.SIZE * (to.out.length() - startLength)
+                    + to.pendingBits
+                    - startPendingBits;
+        }
+
+        /// Between the two encodings.
+        void setAside(BitWriter to) {
+            firstBits = bits(to);
+            first.out
+                    .clear()
+                    .writeBytes(to.out.array(), startLength, to.out.length() - startLength);
+            first.pending = to.pending;
+            first.pendingBits = to.pendingBits;
+            to.out.setLength(startLength);
+            to.pending = startPending;
+            to.pendingBits = startPendingBits;
+        }
+
+        /// After the second encoding; returns whether the first has replaced it.
+        boolean restoreIfSmaller(BitWriter to) {
+            if (firstBits >= bits(to)) {
+                return false;
+            }
+            to.out.setLength(startLength).writeBytes(first.out.array(), 0, first.out.length());
+            to.pending = first.pending;
+            to.pendingBits = first.pendingBits;
+            return true;
+        }
     }
 }

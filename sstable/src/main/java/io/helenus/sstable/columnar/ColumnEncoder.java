@@ -9,47 +9,28 @@ import java.util.List;
 
 /// Splits the items of one block into columns. Reusable.
 public final class ColumnEncoder {
-    /// Longer values are never treated as numbers.
-    private static final int WIDTH_MAX = 34;
-
-    private final BitWriter bits = new BitWriter();
-    private final SequenceEncoder sequences = new SequenceEncoder(bits);
-    private final Column[] columns = new Column[ColumnFormat.COLUMNS];
+    private final ColumnWriter writer;
+    private final ColumnValues[] columns = new ColumnValues[ColumnFormat.COLUMNS];
 
     /// In the order of their first values.
-    private final List<Column> used = new ArrayList<>();
+    private final List<ColumnValues> used = new ArrayList<>();
 
     private final ByteWriter partition = new ByteWriter();
-    private long[] words = {};
     private int items;
 
     /// The read position in the row that is being split.
     private int at;
 
-    private static final class Column {
-        final int id;
-        final ByteWriter bytes = new ByteWriter(0);
-
-        /// The lengths, in a column of bytes.
-        long[] numbers = {};
-
-        int count;
-        boolean hasBytes;
-
-        Column(int id) {
-            this.id = id;
-        }
-    }
-
-    public ColumnEncoder() {
-        Arrays.setAll(columns, Column::new);
+    /// @param isExtended whether to write the extended format
+    public ColumnEncoder(boolean isExtended) {
+        writer = new ColumnWriter(isExtended);
+        Arrays.setAll(columns, ColumnValues::new);
     }
 
     /// Begins a block.
     public void clear() {
-        for (Column column : used) {
-            column.count = 0;
-            column.bytes.clear();
+        for (ColumnValues column : used) {
+            column.clear();
         }
         used.clear();
         items = 0;
@@ -141,88 +122,30 @@ public final class ColumnEncoder {
         }
     }
 
-    private void addNumber(int id, long value) {
-        Column column = columns[id];
+    private ColumnValues column(int id) {
+        ColumnValues column = columns[id];
         if (column.count == 0) {
             used.add(column);
         }
-        if (column.count == column.numbers.length) {
-            column.numbers = Arrays.copyOf(column.numbers, 2 * column.count + 16);
-        }
-        column.numbers[column.count++] = value;
+        return column;
+    }
+
+    private void addNumber(int id, long value) {
+        column(id).add(value);
     }
 
     private void addBytes(int id, byte[] from, int offset, int length) {
-        addNumber(id, length);
-        columns[id].hasBytes = true;
-        columns[id].bytes.writeBytes(from, offset, length);
+        column(id).add(from, offset, length);
     }
 
     /// Appends the block's text to `text`.
     ///
     /// @return its numbers, valid until the next call
     public ByteWriter finish(ByteWriter text) {
-        bits.clear();
-        bits.writeNumber(items);
-        for (Column column : used) {
-            bits.write(column.count == items ? 1 : 0, 1);
-            if (column.count != items) {
-                bits.writeNumber(column.count);
-            }
-            sequences.write(column.numbers, column.count);
-            if (column.hasBytes) {
-                writeBytes(column, text);
-            }
+        writer.begin(columns[ColumnFormat.HEAD]);
+        for (ColumnValues column : used) {
+            writer.write(column, text);
         }
-        return bits.finish();
-    }
-
-    private void writeBytes(Column column, ByteWriter text) {
-        int width = numericWidth(column);
-        bits.write(width, ColumnFormat.WIDTH_BITS);
-        if (words.length < column.count) {
-            words = new long[column.numbers.length];
-        }
-        column.bytes.ensure(Long.BYTES); // a short word is loaded as eight bytes
-        byte[] bytes = column.bytes.array();
-        for (int done = 0; done < width; ) {
-            int size = ColumnFormat.wordBytes(column.id, width - done);
-            int count = 0;
-            int offset = done;
-            for (int i = 0; i < column.count; i++) {
-                if (column.numbers[i] == width) {
-                    words[count++] =
-                            ByteWriter.getLong(bytes, offset) >> Long.SIZE - Byte.SIZE * size;
-                }
-                offset += (int) column.numbers[i];
-            }
-            sequences.write(words, count);
-            done += size;
-        }
-        int offset = 0;
-        for (int i = 0; i < column.count; i++) {
-            int length = (int) column.numbers[i];
-            if (length != width) {
-                text.writeBytes(bytes, offset, length);
-            }
-            offset += length;
-        }
-    }
-
-    /// The length of most values, if they are short and not printable ASCII; otherwise 0.
-    private static int numericWidth(Column column) {
-        long width = column.numbers[column.count / 2];
-        int matches = 0;
-        for (int i = 0; i < column.count; i++) {
-            matches += column.numbers[i] == width ? 1 : 0;
-        }
-        if (width <= WIDTH_MAX && matches >= column.count - column.count / 4) {
-            for (int i = 0; i < column.bytes.length(); i++) {
-                if (column.bytes.array()[i] < ' ') {
-                    return (int) width;
-                }
-            }
-        }
-        return 0;
+        return writer.finish();
     }
 }

@@ -30,7 +30,7 @@ final class ColumnFormat {
     static final int CELL_TTL = 10;
     static final int CELL_TIME = 11;
     private static final int FIRST_TAG = 12;
-    private static final int SLOTS = 64;
+    static final int SLOTS = 64;
     static final int COLUMNS = FIRST_TAG + 2 * SLOTS;
 
     static final int CONSTANT = 0;
@@ -41,22 +41,34 @@ final class ColumnFormat {
     static final int DECIMAL = 5;
     static final int INDEXED = 6;
     static final int RUNS = 7;
+    static final int HUFFMAN = 8;
+    static final int RANKED = 9;
 
-    static final int KIND_BITS = 3;
     static final int LENGTH_BITS = 7;
     static final int WIDTH_BITS = 6;
     static final int PLACES_BITS = 3;
+    static final int SERIES_PLACES_BITS = 4;
     static final int RICE_ESCAPE = 16;
 
     /// Of sequences within sequences.
     static final int DEPTH_MAX = 4;
 
-    private static final double[] POWERS_OF_TEN = {1, 1e1, 1e2, 1e3, 1e4, 1e5, 1e6, 1e7};
+    private static final double[] POWERS_OF_TEN = {
+        1, 1e1, 1e2, 1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9, 1e10, 1e11, 1e12, 1e13, 1e14, 1e15
+    };
 
     static final VarHandle LITTLE_ENDIAN =
             MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+    static final VarHandle BIG_ENDIAN =
+            MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
+    static final VarHandle BIG_ENDIAN_INT =
+            MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
 
     private ColumnFormat() {}
+
+    static int kindBits(boolean isExtended) {
+        return isExtended ? 4 : 3;
+    }
 
     static int tagColumn(int ordinal) {
         return FIRST_TAG + (ordinal & SLOTS - 1);
@@ -71,8 +83,8 @@ final class ColumnFormat {
     }
 
     /// The size of the next word of a value of which `remaining` bytes are left.
-    static int wordBytes(int column, int remaining) {
-        int aligned = column == ROW_POSITION && remaining > 1 ? remaining - 1 : remaining;
+    static int wordBytes(boolean hasTerminator, int remaining) {
+        int aligned = hasTerminator && remaining > 1 ? remaining - 1 : remaining;
         return (aligned - 1) % Long.BYTES + 1;
     }
 
@@ -84,6 +96,19 @@ final class ColumnFormat {
     static long decimal(long unscaled, int places, boolean isFloat) {
         double value = (double) unscaled / POWERS_OF_TEN[places];
         return isFloat ? Float.floatToRawIntBits((float) value) : Double.doubleToRawLongBits(value);
+    }
+
+    static void decimals(
+            long[] unscaled, int from, long[] to, int at, int count, int places, boolean isFloat) {
+        if (places == 0 && !isFloat) { // counters need no division
+            for (int i = 0; i < count; i++) {
+                to[at + i] = Double.doubleToRawLongBits((double) unscaled[from + i]);
+            }
+            return;
+        }
+        for (int i = 0; i < count; i++) {
+            to[at + i] = decimal(unscaled[from + i], places, isFloat);
+        }
     }
 
     static int bitLength(long value) {

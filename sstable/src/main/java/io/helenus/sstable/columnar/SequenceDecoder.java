@@ -6,11 +6,14 @@ import java.util.Objects;
 /// Reads the sequences of a [SequenceEncoder]. Malformed input throws [IndexOutOfBoundsException].
 final class SequenceDecoder {
     private final BitReader in;
+    private final int kindBits;
+    private final HuffmanCode huffman = new HuffmanCode();
 
     /// One array for each depth.
     private final long[][] scratch = new long[ColumnFormat.DEPTH_MAX + 1][0];
 
-    SequenceDecoder(BitReader in) {
+    SequenceDecoder(BitReader in, boolean isExtended) {
+        kindBits = ColumnFormat.kindBits(isExtended);
         this.in = in;
     }
 
@@ -22,7 +25,7 @@ final class SequenceDecoder {
     private void read(long[] values, int from, int to, int depth) {
         Objects.checkIndex(depth, ColumnFormat.DEPTH_MAX + 1);
         Objects.checkIndex(from, to);
-        switch ((int) in.read(ColumnFormat.KIND_BITS)) {
+        switch ((int) in.read(kindBits)) {
             case ColumnFormat.CONSTANT -> Arrays.fill(values, from, to, in.readNumber());
             case ColumnFormat.PACKED -> readPacked(values, from, to);
             case ColumnFormat.RICE -> readRice(values, from, to);
@@ -30,16 +33,17 @@ final class SequenceDecoder {
             case ColumnFormat.SCALED -> readScaled(values, from, to, depth);
             case ColumnFormat.DECIMAL -> readDecimal(values, from, to, depth);
             case ColumnFormat.INDEXED -> readIndexed(values, from, to, depth);
-            default -> readRuns(values, from, to, depth);
+            case ColumnFormat.RUNS -> readRuns(values, from, to, depth);
+            case ColumnFormat.HUFFMAN -> huffman.read(in, values, from, to, in.readNumber());
+            case ColumnFormat.RANKED -> readRanked(values, from, to, depth);
+            default -> throw new IndexOutOfBoundsException("Unknown kind of sequence");
         }
     }
 
     private void readPacked(long[] values, int from, int to) {
         long base = in.readNumber();
         int width = (int) in.read(ColumnFormat.LENGTH_BITS);
-        for (int i = from; i < to; i++) {
-            values[i] = base + in.read(width);
-        }
+        in.readPacked(values, from, to, base, width);
     }
 
     private void readRice(long[] values, int from, int to) {
@@ -95,6 +99,16 @@ final class SequenceDecoder {
             int distance = (int) values[i];
             values[i] = distinct[Objects.checkIndex(taken - distance, count)];
             taken += distance - 1 >>> 31; // 1 if the distance is 0, without a branch
+        }
+    }
+
+    private void readRanked(long[] values, int from, int to, int depth) {
+        int count = in.readCount(to - from);
+        long[] sorted = scratch(depth, count);
+        read(sorted, 0, count, depth + 1);
+        read(values, from, to, depth + 1);
+        for (int i = from; i < to; i++) {
+            values[i] = sorted[Objects.checkIndex((int) values[i], count)];
         }
     }
 

@@ -8,13 +8,17 @@ final class SequenceEncoder {
     private static final int NESTING_BITS = 24;
 
     private static final int NESTED_COUNT_MIN = 4;
+    private static final int HUFFMAN_COUNT_MIN = 32;
     private static final double UNSCALED_DOUBLE_MAX = 1e15;
     private static final double UNSCALED_FLOAT_MAX = 1e7;
+    private static final double LOG_2 = StrictMath.log(2);
 
     private final BitWriter out;
+    private final boolean isExtended;
+    private final HuffmanCode huffman = new HuffmanCode();
 
-    /// Two arrays for each depth.
-    private final long[][] scratch = new long[2 * ColumnFormat.DEPTH_MAX][0];
+    /// Four arrays for each depth, and a spare one.
+    private final long[][] scratch = new long[4 * ColumnFormat.DEPTH_MAX + 1][0];
 
     private final long[] sample = new long[9];
     private final int[] histogram = new int[Long.SIZE + 1];
@@ -25,8 +29,12 @@ final class SequenceEncoder {
 
     private long flatBase;
     private int flatWidth;
+    private long flatBits;
+    private long flatMedian;
+    private long flatMin;
 
-    SequenceEncoder(BitWriter out) {
+    SequenceEncoder(BitWriter out, boolean isExtended) {
+        this.isExtended = isExtended;
         this.out = out;
     }
 
@@ -36,40 +44,46 @@ final class SequenceEncoder {
     }
 
     private void write(long[] values, int count, int depth) {
-        int runs = 1;
-        for (int i = 1; i < count; i++) {
-            runs += values[i] == values[i - 1] ? 0 : 1;
-        }
+        int runs = countRuns(values, count);
         if (runs == 1) {
             begin(ColumnFormat.CONSTANT, values[0]);
         } else if (depth == ColumnFormat.DEPTH_MAX || count < NESTED_COUNT_MIN) {
             writeFlat(values, count);
-        } else if (!tryDecimal(values, count, depth) && !tryScaled(values, count, depth)) {
+        } else if ((isExtended || !tryDecimal(values, count, depth))
+                && !tryScaled(values, count, depth)) {
             writeSmallest(values, count, runs, depth);
         }
     }
 
     private void begin(int kind, long number) {
-        out.write(kind, ColumnFormat.KIND_BITS);
+        out.write(kind, ColumnFormat.kindBits(isExtended));
         out.writeNumber(number);
     }
 
     private long[] scratch(int index, int count) {
         if (scratch[index].length < count) {
-            scratch[index] = new long[2 * count];
+            scratch[index] = new long[count + count / 4];
         }
         return scratch[index];
     }
 
     private void writeSmallest(long[] values, int count, int runs, int depth) {
-        long[] first = scratch(2 * depth, count);
-        long[] second = scratch(2 * depth + 1, count);
+        long[] first = scratch(4 * depth, count);
+        long[] second = scratch(4 * depth + 1, count);
+        if (isExtended && isArithmetic(values, count)) {
+            begin(ColumnFormat.DELTA, values[0]);
+            begin(ColumnFormat.CONSTANT, values[1] - values[0]);
+            return;
+        }
         long flat = planFlat(values, count);
         int valueBits =
                 flatKind == ColumnFormat.PACKED
                         ? flatWidth
                         : (int) Math.min(Long.SIZE, flat / runs);
         long delta = NESTING_BITS + planFlat(differences(values, count, first), count - 1);
+        if (isExtended) {
+            delta = Math.min(delta, NESTING_BITS + countRuns(first, count - 1) * (valueBits + 8L));
+        }
         long runLength =
                 NESTING_BITS + runs * (valueBits + 2L + ColumnFormat.bitLength(count / runs));
         int distinct = index(values, count, first, second);
@@ -78,6 +92,9 @@ final class SequenceEncoder {
                         ? Long.MAX_VALUE
                         : 2 * NESTING_BITS + planFlat(first, distinct) + planFlat(second, count);
         long least = Math.min(Math.min(flat, delta), Math.min(runLength, indexed));
+        if (isExtended && distinct <= count / 3 && tryRanked(count, distinct, least, depth)) {
+            return;
+        }
         if (least == flat) {
             writeFlat(values, count);
         } else if (least == delta) {
@@ -93,6 +110,59 @@ final class SequenceEncoder {
             write(first, runs, depth + 1);
             write(second, runs, depth + 1);
         }
+    }
+
+    private static int countRuns(long[] values, int count) {
+        int runs = 1;
+        for (int i = 1; i < count; i++) {
+            runs += values[i] == values[i - 1] ? 0 : 1;
+        }
+        return runs;
+    }
+
+    private static boolean isArithmetic(long[] values, int count) {
+        for (int i = 2; i < count; i++) {
+            if (values[i] - values[i - 1] != values[1] - values[0]) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /// Replaces each value by its rank among the distinct ones, if that takes fewer bits than `bitsMax`. This removes the
+    /// uneven steps of a reading that was converted from another unit. Uses the result of [#index].
+    private boolean tryRanked(int count, int distinct, long bitsMax, int depth) {
+        long[] listed = scratch[4 * depth];
+        long[] distances = scratch[4 * depth + 1];
+        long[] sorted = scratch(4 * depth + 2, count);
+        long[] ranks = scratch(4 * depth + 3, count);
+        long[] spare = scratch(scratch.length - 1, count);
+        System.arraycopy(listed, 0, sorted, 0, distinct);
+        Arrays.sort(sorted, 0, distinct);
+        if (Long.compareUnsigned(sorted[distinct - 1] - sorted[0], distinct + distinct / 4L) < 0) {
+            return false; // the values are their own ranks
+        }
+        int taken = 0;
+        for (int i = 0; i < count; i++) {
+            if (distances[i] == 0) {
+                spare[taken] = Arrays.binarySearch(sorted, 0, distinct, listed[taken]);
+                ranks[i] = spare[taken++];
+            } else {
+                ranks[i] = spare[taken - (int) distances[i]];
+            }
+        }
+        long bits = 4 * NESTING_BITS + planFlat(differences(sorted, distinct, spare), distinct - 1);
+        bits +=
+                Math.min(
+                        planFlat(ranks, count),
+                        planFlat(differences(ranks, count, spare), count - 1));
+        if (bits >= bitsMax) {
+            return false;
+        }
+        begin(ColumnFormat.RANKED, distinct);
+        write(sorted, distinct, depth + 1);
+        write(ranks, count, depth + 1);
+        return true;
     }
 
     private static long[] differences(long[] values, int count, long[] to) {
@@ -137,14 +207,14 @@ final class SequenceEncoder {
 
     /// Succeeds if all values are floats, or all are doubles, with few decimal places.
     private boolean tryDecimal(long[] values, int count, int depth) {
-        long[] unscaled = scratch(2 * depth, count);
+        long[] unscaled = scratch(4 * depth, count);
         boolean isFloat = true;
         for (int i = 0; i < count && isFloat; i++) {
             isFloat = values[i] == (int) values[i];
         }
         for (int places = 0; places < 1 << ColumnFormat.PLACES_BITS; places++) {
             if (unscale(values, count, places, isFloat, unscaled)) {
-                out.write(ColumnFormat.DECIMAL, ColumnFormat.KIND_BITS);
+                out.write(ColumnFormat.DECIMAL, ColumnFormat.kindBits(isExtended));
                 out.write(isFloat ? 1 : 0, 1);
                 out.write(places, ColumnFormat.PLACES_BITS);
                 write(unscaled, count, depth + 1);
@@ -185,7 +255,7 @@ final class SequenceEncoder {
                 return false;
             }
         }
-        long[] multiples = scratch(2 * depth, count);
+        long[] multiples = scratch(4 * depth, count);
         for (int i = 0; i < count; i++) {
             multiples[i] = (values[i] - values[0]) / factor;
         }
@@ -227,7 +297,45 @@ final class SequenceEncoder {
                 flatWidth = k;
             }
         }
-        return least;
+        flatBits = least;
+        flatMedian = median;
+        flatMin = min;
+        return isExtended && count >= HUFFMAN_COUNT_MIN
+                ? Math.min(least, huffmanBits(count))
+                : least;
+    }
+
+    /// An estimate from the histogram of bit lengths.
+    private long huffmanBits(int count) {
+        double bits = 2.0 * NESTING_BITS;
+        for (int length = 0; length < histogram.length; length++) {
+            int values = histogram[length];
+            if (values > 0) {
+                double codeBits = Math.max(1, StrictMath.log((double) count / values) / LOG_2);
+                bits += Byte.SIZE + values * (codeBits + Math.max(0, length - 1));
+            }
+        }
+        return (long) bits;
+    }
+
+    /// Follows [#planFlat]. Tries the differences to the median and to the minimum.
+    private boolean tryHuffman(long[] values, int count) {
+        long fromMin = huffman.plan(values, count, flatMin, false);
+        long fromMedian = huffman.plan(values, count, flatMedian, true);
+        // Packed values decode faster, and the bits of a Rice code include a penalty.
+        if (Math.min(fromMin, fromMedian)
+                        + (flatKind == ColumnFormat.PACKED ? count / 4 + flatBits / 32 : count / 2)
+                >= flatBits) {
+            return false;
+        }
+        boolean isSigned = fromMedian <= fromMin;
+        long base = isSigned ? flatMedian : flatMin;
+        if (!isSigned) {
+            long _ = huffman.plan(values, count, base, false);
+        }
+        begin(ColumnFormat.HUFFMAN, base);
+        huffman.write(out, values, count, base, isSigned);
+        return true;
     }
 
     private long riceBits(int k) {
@@ -245,6 +353,9 @@ final class SequenceEncoder {
 
     private void writeFlat(long[] values, int count) {
         long _ = planFlat(values, count);
+        if (isExtended && count >= HUFFMAN_COUNT_MIN && tryHuffman(values, count)) {
+            return;
+        }
         begin(flatKind, flatBase);
         if (flatKind == ColumnFormat.PACKED) {
             out.write(flatWidth, ColumnFormat.LENGTH_BITS);

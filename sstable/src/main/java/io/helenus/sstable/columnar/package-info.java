@@ -39,6 +39,35 @@
 /// | 5 decimal | float or double (1 bit), decimal places (3 bits), sequence of unscaled values |
 /// | 6 indexed | n count, sequence of distinct values, sequence of distances back among them; 0 takes the next one |
 /// | 7 runs | n count, sequence of values, sequence of run lengths |
+///
+/// # The extended format
+///
+/// Dictionary compression uses the format above, and closed time windows this extension of it. A *flag* is one bit. The kind
+/// of a sequence has 4 bits:
+///
+/// | kind | then |
+/// |---|---|
+/// | 8 Huffman | n base, flag: differences are zigzag-coded, last bucket (8 bits); for each bucket a flag and, if set, its code length − 1 (3 bits); of each difference: the canonical code of its bucket, its offset there |
+/// | 9 ranked | n count, sequence of the sorted distinct values, sequence of indexes into them |
+///
+/// The numbers 0 to 31 have a bucket each, and every higher power of two has two.
+///
+/// The values of a number column, lengths and words are a *series*: a set flag and n if they are constant, otherwise a clear flag
+/// and segments. The writer starts a segment at a new partition if that saves space.
+///
+/// | part of a segment | content |
+/// |---|---|
+/// | length | flag: it is the last; otherwise n count |
+/// | decimal | flag; if set: flag for float, decimal places (4 bits), flag for corrections |
+/// | reference | flag; if set: one of the last four series with segments (2 bits, 0 is the last), scale (4 bits) |
+/// | integers | sequence, to which the scaled integers of the reference are added |
+/// | corrections | sequence, added to the IEEE 754 bits of the decimals |
+///
+/// A scale's low bit inverts the reference. The others select × 1, × 10³, × 10⁶, ÷ 10, ÷ 10³ or ÷ 10⁶.
+///
+/// After its count, a bytes column has two flags. The second announces a dictionary: n count and a sequence of indexes, and then
+/// the distinct values in place of the values. The first says that a suffix for each value follows, with a second flag of
+/// its own. After a width other than 0, a flag says whether the last byte is a word of its own.
 @NullMarked
 package io.helenus.sstable.columnar;
 

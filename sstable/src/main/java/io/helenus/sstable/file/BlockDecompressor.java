@@ -2,6 +2,7 @@ package io.helenus.sstable.file;
 
 import io.helenus.sstable.codec.Snappy;
 import io.helenus.sstable.codec.ZstdDictionary;
+import io.helenus.sstable.columnar.ColumnDecoder;
 import net.jpountz.lz4.LZ4Exception;
 import net.jpountz.lz4.LZ4SafeDecompressor;
 
@@ -24,6 +25,7 @@ final class BlockDecompressor {
                     case SSTableFormat.CODEC_SNAPPY -> (long) payload * Snappy.RATIO_MAX;
                     case SSTableFormat.CODEC_DEFLATE ->
                             (long) payload * SSTableFormat.DEFLATE_RATIO_MAX;
+                    case SSTableFormat.CODEC_COLUMNS -> ColumnDecoder.BYTES_MAX;
                     default -> payload;
                 };
         return Math.min(lengthMax, SSTableFormat.BLOCK_BYTES_MAX);
@@ -66,6 +68,7 @@ final class BlockDecompressor {
                 }
             }
             case SSTableFormat.CODEC_ZSTD,
+                    SSTableFormat.CODEC_COLUMNS,
                     SSTableFormat.CODEC_SNAPPY,
                     SSTableFormat.CODEC_DEFLATE ->
                     got =
@@ -78,7 +81,7 @@ final class BlockDecompressor {
                             reader.path(), offset, "the compression dictionary is missing");
                 }
                 got =
-                        ZstdBlockDecoder.decode(
+                        PooledBlockDecoder.decode(
                                 dictionary, source, sourceAt, length, target, targetAt, rawLength);
             }
             default ->

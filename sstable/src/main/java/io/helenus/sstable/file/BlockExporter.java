@@ -1,6 +1,8 @@
 package io.helenus.sstable.file;
 
 import io.helenus.sstable.codec.ZstdDictionary;
+import io.helenus.sstable.columnar.BlockLayout;
+import io.helenus.sstable.columnar.LayoutChooser;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowCursor;
 import java.util.Arrays;
@@ -12,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A range must not split a partition, except at a position that [#export] has returned. Each exported block is a u32
 /// payload length, followed by the block as in a file without its checksum. If the file has a compression
-/// dictionary, its block precedes the first data block.
+/// dictionary or a layout other than rows, a preamble with that precedes the first data block.
 public final class BlockExporter implements AutoCloseable {
     private final SSTableReader reader;
     private final SSTableOptions options;
@@ -24,6 +26,8 @@ public final class BlockExporter implements AutoCloseable {
     private final ByteWriter previousKey = new ByteWriter();
     private @Nullable BlockCompressor compressor;
     private @Nullable ZstdDictionary unsentDictionary;
+    private BlockLayout unsentLayout;
+    private @Nullable ColumnCompressor columns;
 
     /// @param options for the trimmed blocks
     public BlockExporter(SSTableReader reader, SSTableOptions options) {
@@ -31,6 +35,7 @@ public final class BlockExporter implements AutoCloseable {
         this.options = options;
         indexFetcher.readAhead(0); // its pages lie far apart
         unsentDictionary = reader.dictionary();
+        unsentLayout = reader.metadata().layout();
     }
 
     /// @param listener gets the size of each large block before memory is allocated for it; may block or throw
@@ -39,11 +44,16 @@ public final class BlockExporter implements AutoCloseable {
     }
 
     /// For an exporter that continues the output of another one.
-    public void omitDictionary() {
+    public void omitPreamble() {
+        unsentLayout = BlockLayout.ROWS;
         unsentDictionary = null;
     }
 
-    private void writeDictionary(ByteWriter out) {
+    private void writePreamble(ByteWriter out) {
+        if (unsentLayout != BlockLayout.ROWS) {
+            out.writeInt(0).writeInt(unsentLayout.code()).writeByte(SSTableFormat.LAYOUT_FRAME);
+            unsentLayout = BlockLayout.ROWS;
+        }
         ZstdDictionary dictionary = unsentDictionary;
         if (dictionary != null) {
             out.writeInt(dictionary.stored().length).writeBytes(dictionary.stored());
@@ -100,7 +110,7 @@ public final class BlockExporter implements AutoCloseable {
             BlockIterator next = isInPage ? page : root.next() ? root : null;
             boolean endsInside = end == null || next != null && compare(next, end) <= 0;
             if (startsInside && endsInside) {
-                writeDictionary(out);
+                writePreamble(out);
                 out.writeInt(length - SSTableFormat.BLOCK_TRAILER_BYTES);
                 dataFetcher.copyStored(reader, offset, length, out);
             } else {
@@ -175,12 +185,23 @@ public final class BlockExporter implements AutoCloseable {
             }
         }
         if (!trimmed.isEmpty()) {
-            writeDictionary(out);
+            writePreamble(out);
             write(trimmed.finish(), out);
         }
     }
 
     private void write(ByteWriter raw, ByteWriter out) {
+        if (reader.metadata().layout() == BlockLayout.COLUMNS) {
+            if (columns == null) {
+                columns = new ColumnCompressor(options.restartInterval(), true);
+            }
+            ByteWriter payload = columns.compress(raw);
+            if (payload != null && LayoutChooser.isWorthwhile(raw.length(), payload.length())) {
+                out.writeInt(payload.length()).writeBytes(payload.array(), 0, payload.length());
+                out.writeInt(raw.length()).writeByte(SSTableFormat.CODEC_COLUMNS);
+                return;
+            }
+        }
         int codec = options.compression().codec();
         if (codec != SSTableFormat.CODEC_NONE) {
             if (compressor == null) {

@@ -2,6 +2,7 @@ package io.helenus.sstable.file;
 
 import io.helenus.sstable.codec.DictionaryCache;
 import io.helenus.sstable.codec.ZstdDictionary;
+import io.helenus.sstable.columnar.BlockLayout;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowCursor;
 import java.io.IOException;
@@ -53,6 +54,10 @@ public final class BlockImporter {
                         Arrays.copyOfRange(blocks, payloadAt, payloadAt + payload), rawLength);
                 continue;
             }
+            if (codec == SSTableFormat.LAYOUT_FRAME && writer.isEmpty()) {
+                writer.output().useLayout(BlockLayout.of(rawLength));
+                continue;
+            }
             decode(codec, blocks, payloadAt, payload, rawLength);
             items.view.wrap(null, 0, raw, rawLength);
             items.reset(RowCursor.NO_DELETION, 0);
@@ -70,7 +75,7 @@ public final class BlockImporter {
                     "An imported compression dictionary must be the first block");
         }
         dictionary = new ZstdDictionary(stored, length, DictionaryCache.SHARED);
-        writer.importDictionary(dictionary);
+        writer.output().useDictionary(dictionary);
     }
 
     private void decode(int codec, byte[] source, int offset, int length, int rawLength) {
@@ -91,7 +96,7 @@ public final class BlockImporter {
                     case SSTableFormat.CODEC_ZSTD_DICTIONARY ->
                             dictionary == null
                                     ? -1
-                                    : ZstdBlockDecoder.decode(
+                                    : PooledBlockDecoder.decode(
                                             dictionary, source, offset, length, raw, 0, rawLength);
                     default ->
                             Compression.decompress(

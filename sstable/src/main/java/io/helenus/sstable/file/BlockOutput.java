@@ -2,6 +2,8 @@ package io.helenus.sstable.file;
 
 import io.helenus.sstable.codec.Checksums;
 import io.helenus.sstable.codec.ZstdDictionary;
+import io.helenus.sstable.columnar.BlockLayout;
+import io.helenus.sstable.columnar.LayoutChooser;
 import io.helenus.sstable.model.ByteWriter;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -19,6 +21,9 @@ final class BlockOutput implements AutoCloseable {
     /// Uncompressed bytes between two yields: up to a millisecond of a flush or compaction.
     private static final int YIELD_BYTES = 128 << 10;
 
+    /// A block that shrinks so much in columns is not tried with LZ4.
+    private static final int OBVIOUS_RATIO = 12;
+
     private final BlockFile file;
     private final Compression compression;
     private final BlockCompressor compressor;
@@ -28,6 +33,8 @@ final class BlockOutput implements AutoCloseable {
     private final ByteWriter trailer = new ByteWriter();
 
     private @Nullable ZstdDictionary dictionary;
+    private final LayoutChooser chooser;
+    private BlockLayout importedLayout = BlockLayout.ROWS;
     private long position;
     private int lastLength;
     private int unforcedBytes;
@@ -43,6 +50,7 @@ final class BlockOutput implements AutoCloseable {
         this.file = file;
         this.compression = compression;
         compressor = new BlockCompressor(compression);
+        chooser = new LayoutChooser(compression.layout());
         file.writeBehind();
     }
 
@@ -58,8 +66,33 @@ final class BlockOutput implements AutoCloseable {
         dictionary = given;
     }
 
+    /// Sets the layout of a file whose blocks are imported, before the first one.
+    void useLayout(BlockLayout layout) {
+        importedLayout = layout;
+    }
+
+    /// The size at which the next data block ends.
+    int blockBytes(int configured) {
+        return chooser.blockBytes(configured);
+    }
+
+    /// Completes the statistics, after the last data block.
+    byte[] withLayout(ByteWriter statistics) {
+        if (version() == SSTableFormat.LAYOUT_VERSION) {
+            statistics.writeByte(
+                    (importedLayout == BlockLayout.ROWS ? chooser.result() : importedLayout)
+                            .code());
+        }
+        return statistics.toArray();
+    }
+
     private int version() {
-        return dictionary == null ? SSTableFormat.VERSION : SSTableFormat.DICTIONARY_VERSION;
+        if (dictionary != null) {
+            return SSTableFormat.DICTIONARY_VERSION;
+        }
+        return importedLayout == BlockLayout.ROWS && compression.layout() == BlockLayout.ROWS
+                ? SSTableFormat.VERSION
+                : SSTableFormat.LAYOUT_VERSION;
     }
 
     private void writeDictionary() throws IOException {
@@ -98,6 +131,11 @@ final class BlockOutput implements AutoCloseable {
     /// @param encoder null if the file has no dictionary
     /// @return its offset
     long writeData(ByteWriter raw, @Nullable DictionaryEncoder encoder) throws IOException {
+        ByteWriter columns = chooser.triesNextBlock() ? tryColumns(raw) : null;
+        if (columns != null) {
+            return write(
+                    columns.array(), columns.length(), raw.length(), SSTableFormat.CODEC_COLUMNS);
+        }
         if (encoder == null) {
             return compressor.skips(raw.array(), raw.length())
                     ? writeRaw(raw.array(), raw.length())
@@ -111,6 +149,21 @@ final class BlockOutput implements AutoCloseable {
                         payload.length(),
                         raw.length(),
                         SSTableFormat.CODEC_ZSTD_DICTIONARY);
+    }
+
+    /// @return null if the block is to be stored as rows
+    private @Nullable ByteWriter tryColumns(ByteWriter raw) {
+        ByteWriter columns = compression.columns().compress(raw);
+        int length = raw.length();
+        int columnBytes =
+                columns == null || columns.length() > compression.lengthMax(length)
+                        ? length
+                        : columns.length();
+        boolean isObvious = columnBytes == length || columnBytes < length / OBVIOUS_RATIO;
+        int rowBytes = isObvious ? -1 : compressor.compress(raw.array(), length);
+        return chooser.prefersColumns(rowBytes < 0 ? length : rowBytes, columnBytes)
+                ? columns
+                : null;
     }
 
     void releaseBuffers() {

@@ -2,6 +2,8 @@ package io.helenus.sstable.file;
 
 import io.helenus.sstable.codec.DictionaryTrainer;
 import io.helenus.sstable.codec.Snappy;
+import io.helenus.sstable.columnar.BlockLayout;
+import java.util.Objects;
 import java.util.zip.DataFormatException;
 import java.util.zip.Inflater;
 import net.jpountz.lz4.LZ4Compressor;
@@ -34,9 +36,11 @@ public final class Compression {
     private final int level;
     private final double ratio;
     private final @Nullable DictionaryTrainer trainer;
+    private final BlockLayout layout;
+    private final @Nullable ColumnCompressor columns;
 
     private Compression(int codec, @Nullable LZ4Factory lz4, int level, double ratio) {
-        this(codec, lz4, level, ratio, null);
+        this(codec, lz4, level, ratio, null, BlockLayout.ROWS, null);
     }
 
     private Compression(
@@ -44,7 +48,11 @@ public final class Compression {
             @Nullable LZ4Factory lz4,
             int level,
             double ratio,
-            @Nullable DictionaryTrainer trainer) {
+            @Nullable DictionaryTrainer trainer,
+            BlockLayout layout,
+            @Nullable ColumnCompressor columns) {
+        this.layout = layout;
+        this.columns = columns;
         this.trainer = trainer;
         this.codec = codec;
         this.lz4 = lz4;
@@ -103,7 +111,13 @@ public final class Compression {
     /// Zstandard, with a dictionary for the data blocks of each file.
     public static Compression zstdDictionary(int level, DictionaryTrainer trainer) {
         return new Compression(
-                SSTableFormat.CODEC_ZSTD, null, zstd(level).level, RATIO_MIN, trainer);
+                SSTableFormat.CODEC_ZSTD,
+                null,
+                zstd(level).level,
+                RATIO_MIN,
+                trainer,
+                BlockLayout.ROWS,
+                null);
     }
 
     /// Null unless files get a dictionary.
@@ -113,7 +127,32 @@ public final class Compression {
 
     /// The same, for blocks that shrink at least by this factor; others are stored as they are.
     public Compression withRatioMin(double ratioMin) {
-        return new Compression(codec, lz4, level, Math.max(RATIO_MIN, ratioMin), trainer);
+        return new Compression(
+                codec, lz4, level, Math.max(RATIO_MIN, ratioMin), trainer, layout, columns);
+    }
+
+    /// See [SSTableOptions#withLayout].
+    Compression withLayout(BlockLayout wanted, int restartInterval) {
+        if (wanted == layout || codec != SSTableFormat.CODEC_LZ4) {
+            return this;
+        }
+        return new Compression(
+                codec,
+                lz4,
+                level,
+                ratio,
+                trainer,
+                wanted,
+                columns == null ? new ColumnCompressor(restartInterval, true) : columns);
+    }
+
+    BlockLayout layout() {
+        return layout;
+    }
+
+    /// Only for a layout other than rows.
+    ColumnCompressor columns() {
+        return Objects.requireNonNull(columns);
     }
 
     /// Native code if the JVM permits it, as in [#lz4()].
@@ -180,8 +219,11 @@ public final class Compression {
             int rawLength) {
         return switch (codec) {
             case SSTableFormat.CODEC_ZSTD ->
-                    ZstdBlockDecoder.decode(
+                    PooledBlockDecoder.decode(
                             null, source, offset, length, target, targetAt, rawLength);
+            case SSTableFormat.CODEC_COLUMNS ->
+                    PooledBlockDecoder.decodeColumns(
+                            source, offset, length, target, targetAt, rawLength);
             case SSTableFormat.CODEC_SNAPPY ->
                     decompressSnappy(source, offset, length, target, targetAt, rawLength);
             case SSTableFormat.CODEC_DEFLATE ->

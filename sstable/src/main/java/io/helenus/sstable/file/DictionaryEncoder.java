@@ -5,14 +5,11 @@ import com.github.luben.zstd.ZstdCompressCtx;
 import io.helenus.sstable.codec.DictionaryCache;
 import io.helenus.sstable.codec.DictionaryTrainer;
 import io.helenus.sstable.codec.ZstdDictionary;
-import io.helenus.sstable.columnar.ColumnDecoder;
-import io.helenus.sstable.columnar.ColumnEncoder;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowCursor;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -28,13 +25,9 @@ final class DictionaryEncoder implements AutoCloseable {
 
     private final SSTableOptions options;
     private final DictionaryTrainer trainer;
-    private final ColumnEncoder columns = new ColumnEncoder();
-    private final ColumnDecoder checker = new ColumnDecoder();
-    private final BlockBuilder checked;
+    private final ColumnCompressor columns;
     private final BlockIterator items = new BlockIterator();
-    private final ByteWriter text = new ByteWriter();
     private final ByteWriter byRows = new ByteWriter();
-    private final ByteWriter byColumns = new ByteWriter();
     private final ArrayDeque<byte[]> sample = new ArrayDeque<>();
     private final ZstdCompressCtx context = new ZstdCompressCtx();
     private long sampleBytes;
@@ -46,7 +39,7 @@ final class DictionaryEncoder implements AutoCloseable {
     DictionaryEncoder(SSTableOptions options, DictionaryTrainer trainer) {
         this.options = options;
         this.trainer = trainer;
-        checked = new BlockBuilder(options.restartInterval());
+        columns = new ColumnCompressor(options.restartInterval(), false);
         context.setLevel(options.compression().level())
                 .setMagicless(true)
                 .setDictID(false)
@@ -76,7 +69,10 @@ final class DictionaryEncoder implements AutoCloseable {
         }
         List<byte[]> inputs = new ArrayList<>();
         for (byte[] raw : sample) {
-            inputs.add(columnGain > 0 && split(raw, raw.length) != null ? text.toArray() : raw);
+            inputs.add(
+                    columnGain > 0 && columns.split(raw, raw.length) != null
+                            ? columns.text().toArray()
+                            : raw);
         }
         byte[] content = trainer.dictionaryFor(inputs, isWholeFile);
         context.loadDict(content);
@@ -108,17 +104,16 @@ final class DictionaryEncoder implements AutoCloseable {
         if (blocks++ % PROBE_PERIOD == 0) {
             payload = encodeBothWays(raw, length);
         } else {
-            payload =
-                    columnGain > 0 && encodeColumns(raw, length)
-                            ? byColumns
-                            : encodeRows(raw, length);
+            ByteWriter byColumns = columnGain > 0 ? encodeColumns(raw, length) : null;
+            payload = byColumns == null ? encodeRows(raw, length) : byColumns;
         }
         return payload.length() <= options.compression().lengthMax(length) ? payload : null;
     }
 
     private ByteWriter encodeBothWays(byte[] raw, int length) {
         int rowBytes = encodeRows(raw, length).length();
-        if (!encodeColumns(raw, length)) {
+        ByteWriter byColumns = encodeColumns(raw, length);
+        if (byColumns == null) {
             return byRows;
         }
         columnGain = columnGain / 2 + rowBytes - byColumns.length();
@@ -130,50 +125,12 @@ final class DictionaryEncoder implements AutoCloseable {
         return byRows;
     }
 
-    private boolean encodeColumns(byte[] raw, int length) {
-        ByteWriter numbers = split(raw, length);
-        if (numbers == null || !decodesTo(numbers, raw, length)) {
-            return false;
+    private @Nullable ByteWriter encodeColumns(byte[] raw, int length) {
+        ByteWriter payload = columns.encodeNumbers(raw, length);
+        if (payload != null && columns.text().length() > 0) {
+            compress(columns.text().array(), columns.text().length(), payload);
         }
-        byColumns.clear().writeVarint(options.restartInterval()).writeVarint(text.length());
-        byColumns.writeVarint(numbers.length()).writeBytes(numbers.array(), 0, numbers.length());
-        if (text.length() > 0) {
-            compress(text.array(), text.length(), byColumns);
-        }
-        return true;
-    }
-
-    /// Fills [#text] and returns the numbers; null if the block is too large for columns.
-    private @Nullable ByteWriter split(byte[] raw, int length) {
-        columns.clear();
-        rewind(raw, length);
-        long bytes = length;
-        while (items.next()) {
-            bytes += items.shared;
-            if (bytes > ColumnDecoder.BYTES_MAX) {
-                return null;
-            }
-            columns.add(
-                    items.code,
-                    items.keyArray,
-                    items.keyLength,
-                    raw,
-                    items.valueOffset,
-                    items.valueLength);
-        }
-        ByteWriter numbers = columns.finish(text.clear());
-        return numbers.length() < length ? numbers : null;
-    }
-
-    /// Columns do not preserve every spelling of a row, such as a padded varint.
-    private boolean decodesTo(ByteWriter numbers, byte[] raw, int length) {
-        System.arraycopy(text.array(), 0, checker.textBuffer(text.length()), 0, text.length());
-        checked.clear();
-        if (!checker.decode(numbers.array(), 0, numbers.length(), checked)) {
-            return false;
-        }
-        ByteWriter decoded = checked.finish();
-        return Arrays.equals(decoded.array(), 0, decoded.length(), raw, 0, length);
+        return payload;
     }
 
     private void rewind(byte[] raw, int length) {

@@ -11,6 +11,9 @@ final class SSTableFormat {
     /// The version of files with a dictionary. Other files keep [#VERSION], so that earlier releases can read them.
     static final int DICTIONARY_VERSION = 3;
 
+    /// The version of files that record their block layout, and may have blocks of [#CODEC_COLUMNS].
+    static final int LAYOUT_VERSION = 4;
+
     /// `HELENSST`.
     static final long MAGIC = 0x48454C454E535354L;
 
@@ -47,7 +50,11 @@ final class SSTableFormat {
     /// Marks the block that holds the dictionary itself.
     static final int CODEC_DICTIONARY_BLOCK = 6;
 
-    static final int CODEC_MAX = CODEC_DICTIONARY_BLOCK;
+    static final int CODEC_COLUMNS = 7;
+    static final int CODEC_MAX = CODEC_COLUMNS;
+
+    /// Only among exported blocks: the empty frame whose raw length is the code of the file's layout.
+    static final int LAYOUT_FRAME = 127;
 
     /// The first byte of a payload of [#CODEC_ZSTD_DICTIONARY] that is not in columns.
     static final int ROW_LAYOUT = 0;

@@ -1,5 +1,6 @@
 package io.helenus.sstable.file;
 
+import io.helenus.sstable.columnar.BlockLayout;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.DropTimeHistogram;
 import io.helenus.sstable.model.RowCursor;
@@ -19,6 +20,7 @@ public final class SSTableMetadata {
     private final int dropTimeWidth;
     private final int[] dropTimeBins;
     private final long[] dropTimeCounts;
+    private final BlockLayout layout;
 
     /// Decodes the section; the array becomes this object's own.
     SSTableMetadata(byte[] encoded, Path file, long sectionOffset) {
@@ -46,6 +48,7 @@ public final class SSTableMetadata {
                 dropTimeCounts[i] = ByteWriter.getLong(encoded, at + Integer.BYTES);
                 at += Integer.BYTES + Long.BYTES;
             }
+            layout = at < encoded.length ? BlockLayout.of(encoded[at]) : BlockLayout.ROWS;
             if (at > encoded.length // what follows was added later
                     || firstKey.length <= RowKeys.PARTITION_KEY_OFFSET
                     || lastKey.length <= RowKeys.PARTITION_KEY_OFFSET) {
@@ -162,6 +165,10 @@ public final class SSTableMetadata {
     /// Data blocks before compression.
     public long rawBytes() {
         return field(17);
+    }
+
+    public BlockLayout layout() {
+        return layout;
     }
 
     public long blocks() {

@@ -1,5 +1,7 @@
 package io.helenus.sstable.file;
 
+import io.helenus.sstable.columnar.BlockLayout;
+
 /// The options for writing an SSTable. A reader needs none of them.
 ///
 /// @param blockBytes size at which a data block is closed, before compression
@@ -35,6 +37,12 @@ public record SSTableOptions(
     /// Whether a writer samples its first blocks for a compression dictionary.
     public boolean trainsDictionary() {
         return compression.trainer() != null;
+    }
+
+    /// Has no effect unless the compression is LZ4. For a layout other than rows, the result and the options derived from it
+    /// share buffers, so one thread at a time may write with them.
+    public SSTableOptions withLayout(BlockLayout layout) {
+        return withCompression(compression.withLayout(layout, restartInterval));
     }
 
     public SSTableOptions withBlockBytes(int blockBytes) {

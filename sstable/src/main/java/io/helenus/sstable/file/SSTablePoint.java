@@ -1,5 +1,6 @@
 package io.helenus.sstable.file;
 
+import io.helenus.sstable.codec.BloomFilter;
 import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowCursor.Kind;
 import io.helenus.sstable.model.RowKeys;

@@ -2,6 +2,7 @@ package io.helenus.sstable.file;
 
 import io.helenus.sstable.cache.BlockCache;
 import io.helenus.sstable.cache.BlockHandle;
+import io.helenus.sstable.codec.BloomFilter;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.CpuCache;
 import io.helenus.sstable.model.PartitionBatch;

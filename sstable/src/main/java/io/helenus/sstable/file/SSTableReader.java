@@ -4,6 +4,7 @@ import io.helenus.sstable.cache.BlockCache;
 import io.helenus.sstable.codec.Checksums;
 import io.helenus.sstable.codec.DictionaryCache;
 import io.helenus.sstable.codec.ZstdDictionary;
+import io.helenus.sstable.columnar.BlockLayout;
 import io.helenus.sstable.model.ByteWriter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -158,6 +159,18 @@ public final class SSTableReader implements AutoCloseable {
         return version == SSTableFormat.DICTIONARY_VERSION;
     }
 
+    /// Whether the file has the format of a table that stores closed windows in columns.
+    public boolean recordsLayout() {
+        return version == SSTableFormat.LAYOUT_VERSION;
+    }
+
+    /// Roughly the file's size if its blocks were rows with LZ4: a measure of the work to read or rewrite it.
+    public long bytesAsRows() {
+        return metadata.layout() == BlockLayout.COLUMNS
+                ? Math.max(fileBytes, metadata.rawBytes() / 2)
+                : fileBytes;
+    }
+
     @Nullable ZstdDictionary dictionary() {
         return dictionary;
     }
@@ -219,8 +232,8 @@ public final class SSTableReader implements AutoCloseable {
 
     private void checkVersion(byte[] section, long offset, int at) {
         int version = ByteWriter.getInt(section, at);
-        if (Integer.compareUnsigned(version, SSTableFormat.DICTIONARY_VERSION) > 0) {
-            throw new SSTableVersionException(path(), version, SSTableFormat.DICTIONARY_VERSION);
+        if (Integer.compareUnsigned(version, SSTableFormat.LAYOUT_VERSION) > 0) {
+            throw new SSTableVersionException(path(), version, SSTableFormat.LAYOUT_VERSION);
         }
         if (version == 0) {
             throw new CorruptSSTableException(path(), offset + at, "version is 0");

@@ -1,5 +1,6 @@
 package io.helenus.sstable.file;
 
+import io.helenus.sstable.codec.BloomFilter;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowKeys;
@@ -357,6 +358,9 @@ public final class SSTableVerifier {
     private void verifyStatistics() {
         ByteWriter expected = new ByteWriter();
         statistics.finish(reader.metadata().repairedAt(), rawBytes, blocks, pages, expected);
+        if (reader.recordsLayout()) {
+            expected.writeByte(reader.metadata().layout().code());
+        }
         if (!Arrays.equals(expected.toArray(), reader.metadata().encoded())) {
             throw corrupt(reader.rootOffset(), "the statistics do not match the content");
         }

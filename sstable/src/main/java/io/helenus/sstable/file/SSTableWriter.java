@@ -1,7 +1,7 @@
 package io.helenus.sstable.file;
 
+import io.helenus.sstable.codec.BloomFilter;
 import io.helenus.sstable.codec.DictionaryTrainer;
-import io.helenus.sstable.codec.ZstdDictionary;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowCursor.Kind;
@@ -248,9 +248,9 @@ public final class SSTableWriter implements AutoCloseable {
         state = State.OPEN;
     }
 
-    /// Takes ownership of the dictionary of the blocks that will be appended; for [BlockImporter].
-    void importDictionary(ZstdDictionary dictionary) {
-        out.useDictionary(dictionary);
+    /// For [BlockImporter], which sets the dictionary or the layout of the blocks that it will append.
+    BlockOutput output() {
+        return out;
     }
 
     /// Trains the dictionary, and starts the file again from the sampled blocks.
@@ -364,7 +364,7 @@ public final class SSTableWriter implements AutoCloseable {
         flushPage();
         ByteWriter section = new ByteWriter(512);
         statistics.finish(options.repairedAt(), rawBytes, blocks, indexPages, section);
-        byte[] encoded = section.toArray();
+        byte[] encoded = out.withLayout(section);
         long statisticsOffset = out.writeEnd(root.finish(), schemaHeader, encoded);
         freeCompressors();
         file.force();
@@ -546,7 +546,7 @@ public final class SSTableWriter implements AutoCloseable {
     private int blockBytesMax() {
         int full = options.blockBytes();
         return smallBlocksLeft == 0
-                ? full
+                ? out.blockBytes(full)
                 : Math.max(full / 4, Math.min(full, SMALL_BLOCK_BYTES_MIN));
     }
 

@@ -32,7 +32,7 @@
 /// | header       | at | bytes | meaning                                                           |
 /// |--------------|---:|------:|-------------------------------------------------------------------|
 /// | magic        |  0 |     8 | `HELENSST`                                                        |
-/// | version      |  8 |     4 | 2; 1 lacks counters; 3 has a dictionary; a higher one is refused  |
+/// | version      |  8 |     4 | 2; 1 lacks counters; 3 has a dictionary; 4 has a block layout     |
 /// | checksum     | 12 |     4 | CRC32C of bytes 0 to 11                                           |
 ///
 /// | footer       | at | bytes | meaning                                                           |
@@ -52,7 +52,7 @@
 /// |------------|------:|-------------------------------------------------------------------------------------|
 /// | payload    |     n | the raw bytes, or their compressed form if that is worth while                      |
 /// | raw length |     4 | of the payload before compression                                                   |
-/// | codec      |     1 | 0 none, 1 LZ4, 2 Zstandard, 3 Snappy, 4 Deflate in zlib's frame; 5 and 6 see below  |
+/// | codec      |     1 | 0 none, 1 LZ4, 2 Zstandard, 3 Snappy, 4 Deflate in zlib's frame; 5 to 7 see below   |
 /// | checksum   |     4 | CRC32C of the three fields above and the block's offset (8 bytes)                   |
 ///
 /// Data blocks, index pages and the root have the same inner layout:
@@ -109,6 +109,13 @@
 /// | columns | varints: restart interval, text length, length of the numbers; the numbers; frame of the text, unless that is empty |
 ///
 /// [io.helenus.sstable.columnar] describes numbers and text. Both layouts decode to the same raw block.
+///
+/// # Block layouts
+///
+/// A file of version 4 has no dictionary, and its statistics end with the code of its [io.helenus.sstable.columnar.BlockLayout]. It may have data blocks of
+/// codec 7, which are twice the configured size, up to 64 KiB. Their payload has the three varints above, the numbers in the
+/// extended format, the codec of the text (one byte: 0, 1 or 2), and the text. Text uses LZ4 if the writer's JVM
+/// would warn about native code. A cluster stores version 4 from feature level 8 on.
 ///
 /// # Bloom filter
 ///

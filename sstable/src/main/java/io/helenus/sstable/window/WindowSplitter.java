@@ -14,7 +14,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.Supplier;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /// Distributes items in key order over outputs by the time windows of their timestamps. An entry that lies in the same
@@ -46,7 +46,7 @@ public final class WindowSplitter {
     private record Single(long first, long last, Lane lane) {}
 
     private final @Nullable WindowSplit split;
-    private final Supplier<? extends Output> outputs;
+    private final LongFunction<? extends Output> outputs;
 
     /// In the order of their windows, whose numbers are in [#singleWindows].
     private final List<Single> singles = new ArrayList<>();
@@ -73,8 +73,9 @@ public final class WindowSplitter {
     private final ByteWriter spelledValue = new ByteWriter(0);
 
     /// @param split null to write everything to one output
-    /// @param outputs creates an output when its first item arrives
-    public WindowSplitter(@Nullable WindowSplit split, Supplier<? extends Output> outputs) {
+    /// @param outputs creates an output when its first item arrives, from that item's timestamp; without a split, from
+    ///     [Long#MAX_VALUE]
+    public WindowSplitter(@Nullable WindowSplit split, LongFunction<? extends Output> outputs) {
         this.split = split;
         this.outputs = outputs;
         singleWindows = new long[split == null ? 0 : split.singlesMax()];
@@ -115,7 +116,7 @@ public final class WindowSplitter {
             throws IOException {
         Lane lane;
         if (split == null) {
-            lane = shared(0);
+            lane = shared(0, Long.MAX_VALUE);
         } else if (kind == Kind.ROW) {
             rowNumber++;
             spelledKey.clear();
@@ -263,20 +264,22 @@ public final class WindowSplitter {
             return known;
         }
         if (split == null) {
-            return shared(0);
+            return shared(0, Long.MAX_VALUE);
         }
         TimeWindows windows = split.windows();
         long window = windows.of(timestamp);
         int at = Arrays.binarySearch(singleWindows, 0, singles.size(), window);
         if (at < 0 && singles.size() == singleWindows.length) {
-            return select(shared(split.shared(window)), timestamp, timestamp);
+            return select(shared(split.shared(window), timestamp), timestamp, timestamp);
         }
         if (at < 0) {
             at = -at - 1;
             System.arraycopy(singleWindows, at, singleWindows, at + 1, singles.size() - at);
             singleWindows[at] = window;
             singles.add(
-                    at, new Single(windows.first(timestamp), windows.last(timestamp), newLane()));
+                    at,
+                    new Single(
+                            windows.first(timestamp), windows.last(timestamp), newLane(timestamp)));
         }
         Single single = singles.get(at);
         return select(single.lane(), single.first(), single.last());
@@ -289,17 +292,17 @@ public final class WindowSplitter {
         return lane;
     }
 
-    private Lane shared(int index) {
+    private Lane shared(int index, long timestamp) {
         Lane lane = shared[index];
         if (lane == null) {
-            lane = newLane();
+            lane = newLane(timestamp);
             shared[index] = lane;
         }
         return lane;
     }
 
-    private Lane newLane() {
+    private Lane newLane(long timestamp) {
         laneCount++;
-        return new Lane(outputs.get());
+        return new Lane(outputs.apply(timestamp));
     }
 }

@@ -7,6 +7,9 @@
 /// not to that of the data that it shadows.
 ///
 /// The number of open outputs is bounded. Further windows share *mixed* outputs, which the caller splits again.
+///
+/// [io.helenus.sstable.window.WindowLayouts] has closed windows written in columns. A file of an open window records whether
+/// columns would shrink it, and compaction rewrites only such files for that purpose alone. Files of earlier releases therefore stay as they are.
 @NullMarked
 package io.helenus.sstable.window;
 

@@ -2,6 +2,7 @@ package io.helenus.sstable.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.helenus.sstable.codec.BloomFilter;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowKeys;
 import java.nio.charset.StandardCharsets;

@@ -121,7 +121,7 @@ final class DictionaryCompressionTest {
             for (byte[] next = {}; next != null; ) {
                 try (BlockExporter exporter = new BlockExporter(source, OPTIONS)) {
                     if (next.length > 0) {
-                        exporter.omitDictionary();
+                        exporter.omitPreamble();
                     }
                     ByteWriter chunk = new ByteWriter();
                     next = exporter.export(next, null, 1000, chunk);
@@ -165,7 +165,7 @@ final class DictionaryCompressionTest {
         try (SSTableReader reader = Items.writeAndOpen(ROWS, OPTIONS);
                 BlockExporter exporter = new BlockExporter(reader, OPTIONS)) {
             ByteWriter block = new ByteWriter();
-            exporter.omitDictionary();
+            exporter.omitPreamble();
             exporter.export(new byte[0], null, 1, block);
             int length = ByteWriter.getInt(block.array(), 0);
             int rawLength = ByteWriter.getInt(block.array(), Integer.BYTES + length);
@@ -176,7 +176,7 @@ final class DictionaryCompressionTest {
                 payload[bit / Byte.SIZE] ^= (byte) (1 << bit % Byte.SIZE);
                 byte[] target = new byte[rawLength + 2];
                 assertThat(
-                                ZstdBlockDecoder.decode(
+                                PooledBlockDecoder.decode(
                                         reader.dictionary(),
                                         payload,
                                         0,
@@ -210,7 +210,7 @@ final class DictionaryCompressionTest {
                 .forEach(_ -> {
                     for (ZstdDictionary each : all) {
                         byte[] target = new byte[content.length];
-                        ZstdBlockDecoder.decode(
+                        PooledBlockDecoder.decode(
                                 each, frame, 0, frame.length, target, 0, target.length);
                         assertThat(target).isEqualTo(content);
                     }

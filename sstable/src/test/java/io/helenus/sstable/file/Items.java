@@ -2,6 +2,7 @@ package io.helenus.sstable.file;
 
 import io.helenus.sstable.cache.BlockCache;
 import io.helenus.sstable.codec.DictionaryTrainer;
+import io.helenus.sstable.columnar.BlockLayout;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowCursor.Kind;
@@ -259,7 +260,8 @@ final class Items {
                             case 1 -> Compression.zstd(1);
                             default -> Compression.lz4();
                         })
-                .withFilterFpChance(random.nextInt(4) == 0 ? 1 : 0.01);
+                .withFilterFpChance(random.nextInt(4) == 0 ? 1 : 0.01)
+                .withLayout(BlockLayout.of(random.nextInt(3)));
     }
 
     // ---- reading

@@ -107,12 +107,12 @@ class SSTableCorruptionTest {
     void aLaterVersionIsRefusedByName() throws IOException {
         byte[] content = write(Items.random(new Random(3), 2, 2), Items.smallOptions());
         ByteWriter header = new ByteWriter();
-        header.writeLong(SSTableFormat.MAGIC).writeInt(4);
+        header.writeLong(SSTableFormat.MAGIC).writeInt(5);
         header.writeInt(Checksums.crc32c(header.array(), 0, header.length()));
         System.arraycopy(header.array(), 0, content, 0, SSTableFormat.HEADER_BYTES);
         assertThatThrownBy(() -> open(content))
                 .isInstanceOf(SSTableVersionException.class)
-                .hasMessage("7.sst is of a newer version 4, this build reads up to 3");
+                .hasMessage("7.sst is of a newer version 5, this build reads up to 4");
     }
 
     @Test

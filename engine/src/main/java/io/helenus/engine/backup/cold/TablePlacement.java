@@ -6,11 +6,13 @@ import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.verification.PurgeLimits;
 import io.helenus.sstable.window.TimeWindows;
+import io.helenus.sstable.window.WindowLayouts;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /// Sorts the SSTables of one table by where they are and where they belong, at one moment. Immutable.
@@ -27,6 +29,9 @@ final class TablePlacement {
         /// Cold, although the option has been turned off or its age raised.
         AWAITING_RECALL
     }
+
+    /// How long an SSTable waits for a planned rewrite in columns. On a full disk that would never start.
+    private static final long COLUMNS_WAIT_MILLIS = TimeUnit.HOURS.toMillis(1);
 
     private final TableStore table;
     private final TableOptions options;
@@ -48,6 +53,11 @@ final class TablePlacement {
         // A split may not be planned yet, and a cold SSTable is never split.
         boolean splits =
                 compactions.isEnabled(table) && oldestFirst.size() < TimeWindows.SSTABLES_MAX;
+        WindowLayouts layouts =
+                compactions.isEnabled(table)
+                        ? table.settings().layouts().get()
+                        : WindowLayouts.ROWS_ONLY;
+        long overdueHorizon = options.coldHorizon(nowMillis - COLUMNS_WAIT_MILLIS);
         Map<Long, Long> localByWindow =
                 oldestFirst.stream()
                         .filter(file -> isCompacting && !file.isCold())
@@ -62,6 +72,9 @@ final class TablePlacement {
             } else if (table.isReserved(file)
                     || (localByWindow.getOrDefault(window(file), 0L) > 1
                             && compactions.mayMergeNext(file))
+                    || (layouts.isDue(file.reader().metadata())
+                            && (file.file().maxTimestamp() > overdueHorizon
+                                    || !compactions.mayMergeNext(file)))
                     || (splits && isMixed(file))) {
                 state = State.AWAITING_COMPACTION;
             } else {

@@ -23,6 +23,10 @@ public final class MergeMemory {
     private static final int COPIES_PER_MERGE = 5;
 
     private static final int OUTPUT_BYTES = 300 << 10;
+
+    /// The buffers that encode columns take as much as so many outputs.
+    public static final int COLUMN_ENCODER_OUTPUTS = 4;
+
     private static final int RUNS_MIN = 2;
 
     /// Long keys enlarge a block to half of this.

@@ -5,6 +5,7 @@ import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.storage.SSTableDraft;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.index.IndexBuild;
+import io.helenus.sstable.columnar.BlockLayout;
 import io.helenus.sstable.file.BlockImporter;
 import io.helenus.sstable.file.SSTableOptions;
 import io.helenus.sstable.file.SSTableWriter;
@@ -17,6 +18,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /// The SSTables that one subcompaction writes: in sequence, or in one sequence for each time window. Closing it without
@@ -24,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 public final class CompactionOutput implements AutoCloseable {
     private final TableStore table;
     private final SSTableOptions options;
+    private final LongFunction<BlockLayout> layouts;
     private final int level;
     private final @Nullable FragmentSet fragments;
     private final List<SSTable> finished = new ArrayList<>();
@@ -43,15 +46,18 @@ public final class CompactionOutput implements AutoCloseable {
 
     private final BooleanSupplier hasDropped;
 
+    /// @param layouts gives the layout of an output for the timestamp that [WindowSplitter] creates it from
     /// @param level that the files get
     /// @param hasDropped whether there were cells among the items of columns that the table has dropped
     public CompactionOutput(
             TableStore table,
             SSTableOptions options,
+            LongFunction<BlockLayout> layouts,
             OutputBoundaries cut,
             int level,
             BooleanSupplier hasDropped) {
         this.hasDropped = hasDropped;
+        this.layouts = layouts;
         this.level = level;
         fragments = cut.fragments();
         this.table = table;
@@ -64,8 +70,8 @@ public final class CompactionOutput implements AutoCloseable {
                         split == null ? null : split.limitedFor(options), this::newSequence);
     }
 
-    private Sequence newSequence() {
-        sequences.add(new Sequence());
+    private Sequence newSequence(long timestamp) {
+        sequences.add(new Sequence(options.withLayout(layouts.apply(timestamp))));
         return sequences.getLast();
     }
 
@@ -90,7 +96,7 @@ public final class CompactionOutput implements AutoCloseable {
     /// Writes exported blocks of one SSTable, instead of items. The output is one file.
     public void appendBlocks(ByteWriter blocks, SSTable source) throws IOException {
         if (importer == null) {
-            SSTableWriter to = newSequence().begin();
+            SSTableWriter to = newSequence(Long.MAX_VALUE).begin();
             // The blocks may have cells of columns that were dropped since.
             to.describeAs(source.reader().schemaHeader());
             importer = new BlockImporter(to);
@@ -100,10 +106,15 @@ public final class CompactionOutput implements AutoCloseable {
 
     /// Files that follow each other in key order.
     private final class Sequence implements WindowSplitter.Output {
+        private final SSTableOptions fileOptions;
         private @Nullable SSTableDraft draft;
         private int nextCut;
         private int finishedCount;
         private long lastToken;
+
+        Sequence(SSTableOptions fileOptions) {
+            this.fileOptions = fileOptions;
+        }
 
         @Override
         public SSTableWriter writerFor(byte[] key, int keyOffset) throws IOException {
@@ -135,8 +146,8 @@ public final class CompactionOutput implements AutoCloseable {
         private SSTableWriter begin() throws IOException {
             SSTableDraft begun =
                     fragments == null
-                            ? table.newAnnouncedDraft(options)
-                            : fragments.newDraft(options);
+                            ? table.newAnnouncedDraft(fileOptions)
+                            : fragments.newDraft(fileOptions);
             draft = begun;
             if (keepsInPageCache) {
                 begun.keepInPageCache();

@@ -6,6 +6,7 @@ import io.helenus.engine.maintenance.repair.merkle.RepairEnvironment;
 import io.helenus.engine.maintenance.repair.merkle.Segment;
 import io.helenus.engine.replication.sync.RepairTopology;
 import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.verification.ReplicatedRange;
 import io.helenus.gossip.ring.TokenRange;
@@ -110,12 +111,10 @@ record SegmentPlanner(RepairEnvironment environment) {
         return segments;
     }
 
-    /// Of the table's SSTables on this node.
+    /// Of the table's SSTables on this node, as rows: the cost of a repair does not shrink with columns.
     long bytes(TableSchema table) {
         TableStore store = environment.storage().table(table.id());
-        return store == null
-                ? 0
-                : store.sstables().stream().mapToLong(file -> file.file().bytes()).sum();
+        return store == null ? 0 : store.sstables().stream().mapToLong(SSTable::bytesAsRows).sum();
     }
 
     private static List<List<ReplicatedRange>> byReplicas(List<ReplicatedRange> ranges) {

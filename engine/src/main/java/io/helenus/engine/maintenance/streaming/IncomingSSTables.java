@@ -8,6 +8,7 @@ import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.budget.BlockMemory;
 import io.helenus.engine.storage.budget.Job;
 import io.helenus.gossip.ring.TokenRange;
+import io.helenus.sstable.columnar.BlockLayout;
 import io.helenus.sstable.file.BlockImporter;
 import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.file.SSTableCursor;
@@ -69,7 +70,7 @@ public final class IncomingSSTables implements AutoCloseable {
             throws IOException, TransferException {
         SSTableReader reader = slice.file().reader();
         try (memory;
-                SSTableDraft draft = newDraft()) {
+                SSTableDraft draft = newDraft(reader.metadata().layout())) {
             draft.writer().describeAs(reader.schemaHeader());
             for (TokenRange range : slice.ranges().ranges()) {
                 byte[] from = RangeSet.startKey(range);
@@ -106,7 +107,7 @@ public final class IncomingSSTables implements AutoCloseable {
             return; // an SSTable is never empty
         }
         if (open == null) {
-            SSTableDraft draft = newDraft();
+            SSTableDraft draft = newDraft(BlockLayout.ROWS); // the blocks bring their own
             open = new OpenFile(draft, new BlockImporter(draft.writer(), memory::cover));
             draft.writer().describeAs(schemaHeader);
         }
@@ -124,12 +125,12 @@ public final class IncomingSSTables implements AutoCloseable {
                 refusal);
     }
 
-    private SSTableDraft newDraft() throws IOException {
+    private SSTableDraft newDraft(BlockLayout layout) throws IOException {
         synchronized (table.tracker().fileLock()) {
             if (table.isClosed()) {
                 throw new IOException("Table %s is closed".formatted(table));
             }
-            return table.newAnnouncedDraft(table.settings().flushed());
+            return table.newAnnouncedDraft(table.settings().flushed().withLayout(layout));
         }
     }
 

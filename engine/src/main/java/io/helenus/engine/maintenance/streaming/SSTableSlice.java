@@ -69,7 +69,7 @@ public record SSTableSlice(SSTable file, RangeSet ranges) {
                         new BlockExporter(file.reader(), file.table().settings().sstable())) {
             blocks.onLargeBlock(memory::cover);
             if (position.length > 0) {
-                blocks.omitDictionary();
+                blocks.omitPreamble();
             }
             for (TokenRange range : ranges.ranges()) {
                 byte[] start = RangeSet.startKey(range);

@@ -51,6 +51,8 @@ public record CompressionParams(
     private static final int LZ4_LEVEL_DEFAULT = 9;
     private static final String ZSTD_LEVEL = "compression_level";
     private static final int DICTIONARY_FEATURE_LEVEL = 6;
+    private static final String COLUMNAR_WINDOWS = "columnar_windows";
+    private static final int COLUMNAR_WINDOWS_FEATURE_LEVEL = 8;
     private static final int CHUNK_LENGTH_DEFAULT_KB = 16;
     private static final int CHUNK_LENGTH_MAX_KB = 16 << 10;
 
@@ -61,9 +63,31 @@ public record CompressionParams(
         options = Collections.unmodifiableSortedMap(new TreeMap<>(options));
     }
 
-    /// The lowest cluster feature level at which every node has this compressor.
+    /// The lowest cluster feature level at which every node has this compressor and its options.
     public int requiredFeatureLevel() {
+        if (options.containsKey(COLUMNAR_WINDOWS)) {
+            return COLUMNAR_WINDOWS_FEATURE_LEVEL;
+        }
         return algorithm == Algorithm.ZSTD_DICTIONARY ? DICTIONARY_FEATURE_LEVEL : 1;
+    }
+
+    /// Whether closed time windows are stored in columns.
+    public boolean hasColumnarWindows() {
+        return (algorithm == Algorithm.LZ4 || algorithm == Algorithm.LZ4_HIGH)
+                && Boolean.parseBoolean(options.getOrDefault(COLUMNAR_WINDOWS, "true"));
+    }
+
+    private static void takeColumnarWindows(Map<String, String> left, Map<String, String> shown) {
+        String text = left.remove(COLUMNAR_WINDOWS);
+        if (text == null || text.equalsIgnoreCase("true")) {
+            return;
+        }
+        if (!text.equalsIgnoreCase("false")) {
+            throw CqlException.config(
+                    "%s should either be 'true' or 'false', not %s"
+                            .formatted(COLUMNAR_WINDOWS, text));
+        }
+        shown.put(COLUMNAR_WINDOWS, "false");
     }
 
     private static void noWarning(String warning) {
@@ -102,6 +126,7 @@ public record CompressionParams(
         }
         int level = 0;
         if (algorithm == Algorithm.LZ4) {
+            takeColumnarWindows(left, shown);
             int high = lz4Level(left, shown);
             if (LZ4_HIGH.equalsIgnoreCase(shown.get(LZ4_TYPE))) {
                 algorithm = Algorithm.LZ4_HIGH;

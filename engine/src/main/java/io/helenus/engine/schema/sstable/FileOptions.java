@@ -11,6 +11,7 @@ import io.helenus.sstable.codec.ZstdLibrary;
 import io.helenus.sstable.file.Compression;
 import io.helenus.sstable.file.SSTableOptions;
 import io.helenus.sstable.window.TimeWindows;
+import io.helenus.sstable.window.WindowLayouts;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -51,6 +52,13 @@ public final class FileOptions {
         } catch (IllegalArgumentException _) {
             return null; // the table must still open; compaction reports its invalid options
         }
+    }
+
+    /// The block layouts of a table's new SSTables, in a cluster that can read columns.
+    public static WindowLayouts layouts(TableSchema table, long nowMillis) {
+        return new WindowLayouts(
+                table.options().compression().hasColumnarWindows() ? windows(table) : null,
+                nowMillis);
     }
 
     private static Compression compression(CompressionParams params, MonotonicClock nanoClock) {

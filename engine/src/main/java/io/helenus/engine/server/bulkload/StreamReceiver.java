@@ -118,6 +118,7 @@ final class StreamReceiver implements AutoCloseable {
         Frames.writeText(out, definition(found));
         if (isClusterAware) {
             Frames.writeUuid(out, tables.hostId());
+            out.writeInt(cluster().featureLevel());
         } else {
             // Given the real ranges, a version 2 sender would drop all other rows and report
             // success. Given the whole

@@ -42,7 +42,12 @@ public final class StreamSender implements AutoCloseable {
     /// @param header its id and column ids
     /// @param definition CQL that creates it
     /// @param hostId of the node; null if it is not [cluster-aware][#isClusterAware]
-    public record Table(SchemaHeader.Content header, String definition, @Nullable UUID hostId) {}
+    /// @param featureLevel of the cluster; 0 if the node is too old to report it
+    public record Table(
+            SchemaHeader.Content header,
+            String definition,
+            @Nullable UUID hostId,
+            int featureLevel) {}
 
     /// A file and its checksum.
     ///
@@ -203,7 +208,9 @@ public final class StreamSender implements AutoCloseable {
         UUID _ = Frames.uuid(in); // the table id, which the header has too
         SchemaHeader.Content header = SchemaHeader.decode(Frames.bytes(in, in.getInt()));
         String definition = Frames.text(in);
-        return new Table(header, definition, isClusterAware() ? Frames.uuid(in) : null);
+        UUID hostId = isClusterAware() ? Frames.uuid(in) : null;
+        return new Table(
+                header, definition, hostId, hostId != null && in.hasRemaining() ? in.getInt() : 0);
     }
 
     /// Requests the current replicas of the open table from a [cluster-aware][#isClusterAware] node.

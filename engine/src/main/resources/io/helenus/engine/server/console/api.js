@@ -30,6 +30,8 @@
  * @property {number} space_used_live
  * @property {number} memtable_data_size
  * @property {number} sstable_count
+ * @property {number} rows
+ * @property {number} bytes_per_row
  * @property {number} partitions_estimate
  * @property {number} partition_maximum_bytes
  * @property {number} local_read_count

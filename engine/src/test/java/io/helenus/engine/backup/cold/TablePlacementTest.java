@@ -9,6 +9,8 @@ import io.helenus.engine.compaction.Compactions;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.verification.PurgeLimits;
 import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -38,6 +40,33 @@ final class TablePlacementTest {
 
             synchronized (compactions) { // holds the planner back
                 compactions.setEnabled(true);
+                assertThat(placement(node).in(State.AWAITING_COMPACTION)).hasSize(1);
+            }
+        }
+    }
+
+    @Test
+    void aClosedWindowWaitsForColumns(@TempDir Path directory) throws Exception {
+        Clock lastWeek = Clock.offset(Clock.systemUTC(), Duration.ofDays(-7));
+        try (Helenus node = Helenus.embedded().dataDirectory(directory).clock(lastWeek).start()) {
+            var _ = node.session().execute(KEYSPACE);
+            var _ = node.session().execute(TABLE + WINDOWS.replace("}", ", 'enabled': false}"));
+            long timestamp = lastWeek.instant().plus(Duration.ofDays(1)).toEpochMilli() * 1_000;
+            for (int id = 0; id < 2000; id++) {
+                var _ =
+                        node.session()
+                                .execute(
+                                        "INSERT INTO k.t (id) VALUES (?) USING TIMESTAMP ?",
+                                        id,
+                                        timestamp);
+            }
+            node.storage().flushAll().get();
+        }
+        try (Helenus node = Helenus.embedded().dataDirectory(directory).start()) {
+            Compactions compactions = node.compactions();
+            assertThat(placement(node).in(State.AWAITING_UPLOAD)).hasSize(1);
+            synchronized (compactions) { // holds the planner back
+                compactions.setEnabled(placement(node).table(), true);
                 assertThat(placement(node).in(State.AWAITING_COMPACTION)).hasSize(1);
             }
         }

@@ -8,12 +8,14 @@ import io.helenus.engine.bulk.BulkEnvironment;
 import io.helenus.engine.bulk.SSTablePart;
 import io.helenus.engine.bulk.TokenRanges;
 import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.schema.sstable.FileOptions;
 import io.helenus.engine.storage.files.NioStorageFiles;
 import io.helenus.engine.storage.files.StorageFiles;
 import io.helenus.engine.storage.objectstore.ObjectNotFoundException;
 import io.helenus.engine.storage.objectstore.ObjectStore;
 import io.helenus.sstable.file.CorruptSSTableException;
 import io.helenus.sstable.file.SSTableVersionException;
+import io.helenus.sstable.window.WindowLayouts;
 import io.helenus.tools.lib.load.LoadSettings;
 import io.helenus.tools.lib.load.SSTableLoader;
 import io.helenus.tools.lib.load.WorkFiles;
@@ -156,7 +158,10 @@ final class TableLoad {
                 return Optional.of(file);
             }
             Path trimmed = file.resolveSibling("trimmed-" + file.getFileName());
-            boolean hasRows = new SSTablePart(environment, table, ranges).write(file, trimmed);
+            WindowLayouts layouts =
+                    FileOptions.layouts(table, environment.wallMicros().getAsLong() / 1_000);
+            boolean hasRows =
+                    new SSTablePart(environment, table, ranges, layouts).write(file, trimmed);
             rawFiles.delete(file);
             return hasRows ? Optional.of(trimmed) : Optional.empty();
         } catch (CorruptSSTableException | SSTableVersionException e) {

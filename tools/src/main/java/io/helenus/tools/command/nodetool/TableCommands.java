@@ -211,6 +211,11 @@ final class TableCommands {
                     String.format(Locale.ROOT, "%.5f", table.real("compression_ratio")));
             lines.line("Number of partitions (estimate)", table.whole("partitions_estimate"));
             lines.line("Number of rows in SSTables", table.whole("rows"));
+            if (table.get("bytes_per_row") != null) { // an older node does not report it
+                lines.line(
+                        "Bytes per row in SSTables",
+                        String.format(Locale.ROOT, "%.2f", table.real("bytes_per_row")));
+            }
             lines.line("Number of tombstones in SSTables", table.whole("tombstones"));
             lines.line("Memtable data size", bytes(table, "memtable_data_size"));
             printRequests(table, lines);

@@ -45,6 +45,7 @@ final class TableStatsReport {
                         "local_read_latency_ms",
                         "local_write_count",
                         "local_write_latency_ms",
+                        "bytes_per_row",
                         "percent_repaired",
                         "bytes_repaired",
                         "bytes_unrepaired",

@@ -84,7 +84,9 @@ final class SstableScrub implements SstableWalk.Visitor {
     private static Result write(SstableFile damaged, Path temporary) throws IOException {
         byte[] header = damaged.reader().schemaHeader();
         BlockFile file = damaged.files().create(temporary);
-        try (SSTableWriter writer = new SSTableWriter(file, SSTableOptions.defaults(), header)) {
+        SSTableOptions options =
+                SSTableOptions.defaults().withLayout(damaged.reader().metadata().layout());
+        try (SSTableWriter writer = new SSTableWriter(file, options, header)) {
             SstableScrub scrub = new SstableScrub(writer);
             List<SSTableVerifier.Damage> lost = new SstableWalk(damaged).run(scrub);
             scrub.close();

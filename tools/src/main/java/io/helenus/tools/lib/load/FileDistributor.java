@@ -6,10 +6,13 @@ import io.helenus.engine.bulk.BulkSummary;
 import io.helenus.engine.bulk.SSTablePart;
 import io.helenus.engine.bulk.SSTableRenumbering;
 import io.helenus.engine.bulk.TokenRanges;
+import io.helenus.engine.cluster.FeatureLevel;
 import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.schema.sstable.FileOptions;
 import io.helenus.engine.server.bulkload.StreamSender;
 import io.helenus.engine.storage.files.StorageFiles;
 import io.helenus.sstable.file.CorruptSSTableException;
+import io.helenus.sstable.window.WindowLayouts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,6 +33,7 @@ final class FileDistributor implements AutoCloseable {
     private static final long SORTING_BYTES = 64 << 20;
 
     private final TableSchema table;
+    private final WindowLayouts layouts;
     private final LoadProgress progress;
     private final Path work;
     private final BulkEnvironment environment;
@@ -40,12 +44,21 @@ final class FileDistributor implements AutoCloseable {
 
     /// @param table with the column ids that the nodes use
     /// @param parent of the temporary directory
-    FileDistributor(TableSchema table, LoadProgress progress, StorageFiles files, Path parent)
+    FileDistributor(
+            TableSchema table,
+            int featureLevel,
+            LoadProgress progress,
+            StorageFiles files,
+            Path parent)
             throws IOException {
         this.table = table;
         this.progress = progress;
         int processors = Runtime.getRuntime().availableProcessors();
         environment = Helenus.bulkEnvironment(processors).withFiles(files);
+        layouts =
+                featureLevel < FeatureLevel.EIGHT
+                        ? WindowLayouts.ROWS_ONLY
+                        : FileOptions.layouts(table, environment.wallMicros().getAsLong() / 1_000);
         splitters = new Semaphore(processors);
         work = Files.createTempDirectory(parent, "helenus-load-");
     }
@@ -132,15 +145,19 @@ final class FileDistributor implements AutoCloseable {
         try {
             for (Path input : inputs) {
                 SSTablePart.Extent extent = part.extent(input);
-                if (extent == SSTablePart.Extent.ALL
-                        || extent == SSTablePart.Extent.SOME
-                                && !part(ranges.complement()).hasRows(input)) {
+                boolean isWhole =
+                        extent == SSTablePart.Extent.ALL
+                                || extent == SSTablePart.Extent.SOME
+                                        && !part(ranges.complement()).hasRows(input);
+                if (isWhole && !part.needsConversion(input)) {
                     parts.add(StreamSender.Source.of(environment.files(), input, name));
                     continue;
                 }
                 Path output = work.resolve(prefix + parts.size() + ".sst");
-                if (extent == SSTablePart.Extent.SOME && part.write(input, output)) {
-                    file.markSplit();
+                if (extent != SSTablePart.Extent.NONE && part.write(input, output)) {
+                    if (!isWhole) {
+                        file.markSplit();
+                    }
                     parts.add(StreamSender.Source.of(environment.files(), output, name));
                 }
             }
@@ -151,7 +168,7 @@ final class FileDistributor implements AutoCloseable {
     }
 
     private SSTablePart part(TokenRanges ranges) {
-        return new SSTablePart(environment, table, ranges);
+        return new SSTablePart(environment, table, ranges, layouts);
     }
 
     private static LoadException damaged(SourceFile file, CorruptSSTableException damage) {

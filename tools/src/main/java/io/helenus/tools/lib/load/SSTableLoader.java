@@ -158,7 +158,12 @@ public final class SSTableLoader {
             }
         }
         try (FileDistributor distributor =
-                new FileDistributor(numbered, progress, settings.files(), settings.work())) {
+                new FileDistributor(
+                        numbered,
+                        table.featureLevel(),
+                        progress,
+                        settings.files(),
+                        settings.work())) {
             sendUntilStable(distributor);
             requireReplicaForEveryRow(distributor);
         } finally {

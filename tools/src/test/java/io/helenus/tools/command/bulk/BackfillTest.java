@@ -63,6 +63,25 @@ class BackfillTest extends BulkToolFixture {
     }
 
     @Test
+    void aLoadStoresAClosedWindowInColumns() throws IOException {
+        StringBuilder rows = new StringBuilder("k,at,v\n");
+        for (int second = 0; second < 3000; second++) {
+            rows.append("1,%s,%s\n".formatted(Instant.ofEpochSecond(second), second));
+        }
+        assertThat(writeRows("rows.csv", rows.toString(), "--timestamp-column", "at"))
+                .as(err)
+                .isZero();
+        load();
+
+        assertThat(number("SELECT sum(v) FROM ks.cities")).isEqualTo(2999L * 3000 / 2);
+        try (Stream<Path> files = Files.walk(Path.of(path("")))) {
+            assertThat(files.filter(file -> file.toString().matches(".*/ks/cities-.*\\.sst")))
+                    .singleElement()
+                    .matches(file -> file.toFile().length() < 3000);
+        }
+    }
+
+    @Test
     void extraColumnsGiveTheWriteTimeAndTheTtl() throws IOException {
         String rows =
                 """

@@ -208,6 +208,7 @@ public record TableRoutes(
                     .put("compression_ratio", rawBytes == 0 ? 0 : (double) fileBytes / rawBytes)
                     .put("partitions_estimate", partitions)
                     .put("rows", rows)
+                    .put("bytes_per_row", rows == 0 ? 0 : (double) fileBytes / rows)
                     .put("cells", cells)
                     .put("tombstones", tombstones)
                     .put("partition_maximum_bytes", largestPartition)

@@ -39,6 +39,14 @@ function repairAge(replicas) {
   return oldest === 0 ? badge('warn', 'Not yet') : ago(Date.now() - oldest);
 }
 
+/** The mean size of one copy of a row in SSTables. Older nodes do not report it. @param {Replica[]} replicas */
+function bytesPerRow(replicas) {
+  const known = replicas.filter((replica) => replica.bytes_per_row > 0);
+  if (known.length === 0) return NONE;
+  const mean = sum(known, (replica) => replica.bytes_per_row * replica.rows) / sum(known, ({ rows }) => rows);
+  return mean < 100 ? `${mean.toFixed(1)} B` : bytes(Math.round(mean));
+}
+
 /** @param {Table} entry @param {Exclude<keyof api.TableStatistics, 'name'>} statistic */
 const total = ({ replicas }, statistic) => sum(replicas, (replica) => replica[statistic]);
 
@@ -55,6 +63,7 @@ function tableList(entries) {
       { title: 'Table', cell: ({ id }) => h('a', { href: `#tables/${id}` }, id) },
       { title: 'On disk', style: 'number', cell: (entry) => bytes(total(entry, 'space_used_live')) },
       { title: '', cell: (entry) => bar(total(entry, 'space_used_live'), largest) },
+      { title: 'Per row', style: 'number', cell: ({ replicas }) => bytesPerRow(replicas) },
       { title: 'Memtables', style: 'number', cell: (entry) => bytes(total(entry, 'memtable_data_size')) },
       { title: 'SSTables', style: 'number', cell: (entry) => count(total(entry, 'sstable_count')) },
       { title: 'Reads', style: 'number', cell: (entry) => count(total(entry, 'local_read_count')) },
@@ -72,6 +81,7 @@ const replicaList = ({ replicas }) =>
     [
       { title: 'Node', cell: ({ address }) => address },
       { title: 'On disk', style: 'number', cell: (replica) => bytes(replica.space_used_live) },
+      { title: 'Per row', style: 'number', cell: (replica) => bytesPerRow([replica]) },
       { title: 'SSTables', style: 'number', cell: (replica) => count(replica.sstable_count) },
       { title: 'Partitions', style: 'number', cell: (replica) => count(replica.partitions_estimate) },
       { title: 'Largest', style: 'number', cell: (replica) => bytes(replica.partition_maximum_bytes) },

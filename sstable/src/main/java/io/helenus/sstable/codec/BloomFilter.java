@@ -1,4 +1,4 @@
-package io.helenus.sstable.file;
+package io.helenus.sstable.codec;
 
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.CpuCache;
@@ -7,14 +7,14 @@ import java.util.Arrays;
 
 /// The Bloom filter over the partitions of one index page: the bits, followed by one byte with the number of probes.
 /// Static functions over byte arrays.
-final class BloomFilter {
+public final class BloomFilter {
     private static final int PROBES_MAX = 30;
     private static final int PROBES_PREFETCHED = 8;
 
     private BloomFilter() {}
 
     /// Hash of token and partition key, the head of any row key or bound of the partition.
-    static long hash(byte[] key, int offset) {
+    public static long hash(byte[] key, int offset) {
         long hash = ByteWriter.getLong(key, offset) * 0x9E3779B97F4A7C15L;
         int at = offset + RowKeys.PARTITION_KEY_OFFSET;
         int end = at + RowKeys.partitionKeyLength(key, offset);
@@ -31,7 +31,7 @@ final class BloomFilter {
     }
 
     /// Appends the filter of these hashes.
-    static void write(long[] hashes, int count, double fpChance, ByteWriter out) {
+    public static void write(long[] hashes, int count, double fpChance, ByteWriter out) {
         double bitsPerKey = -Math.log(fpChance) / (Math.log(2) * Math.log(2));
         int bytes = Math.max(8, (int) Math.ceil(count * bitsPerKey / Byte.SIZE));
         double bitsPerKeyHere = (double) bytes * Byte.SIZE / count;
@@ -54,14 +54,14 @@ final class BloomFilter {
         out.writeByte(probes);
     }
 
-    static boolean isWellFormed(byte[] filter, int start, int length) {
+    public static boolean isWellFormed(byte[] filter, int start, int length) {
         return length > 1
                 && filter[start + length - 1] >= 1
                 && filter[start + length - 1] <= PROBES_MAX;
     }
 
     /// Loads the bits that [#mayContain] may test.
-    static void prefetch(byte[] filter, int start, int length, long hash, CpuCache cpu) {
+    public static void prefetch(byte[] filter, int start, int length, long hash, CpuCache cpu) {
         int probes = length > 1 ? Math.min(filter[start + length - 1], PROBES_PREFETCHED) : 0;
         long size = (length - 1L) * Byte.SIZE;
         int probe = (int) hash;
@@ -74,7 +74,7 @@ final class BloomFilter {
     }
 
     /// False only if no partition with this hash was added.
-    static boolean mayContain(byte[] filter, int start, int length, long hash) {
+    public static boolean mayContain(byte[] filter, int start, int length, long hash) {
         int probes = filter[start + length - 1];
         long size = (length - 1L) * Byte.SIZE;
         int probe = (int) hash;

@@ -1,0 +1,110 @@
+"""Closed time windows stay small and intact on secure nodes, however their SSTables arrive."""
+
+import random
+import time
+from typing import Any
+
+import pytest
+from cassandra import ConsistencyLevel
+from cassandra.query import SimpleStatement
+from harness import (HELENUS, ROOT, USER_HOME, SecureCluster, Server, admin, helenus, run, wait_until,
+                     workspace)
+
+NODES = ["127.0.107.1", "127.0.107.2", "127.0.107.3"]
+KEYSPACE = "KEYSPACE k WITH replication = {'class': 'SimpleStrategy', 'replication_factor': %d}"
+COMPRESSION = "compression = {'class': 'org.apache.cassandra.io.compress.LZ4Compressor', %s}"
+
+
+@pytest.mark.extended
+def test_load_streaming_restore_and_cold_storage() -> None:
+    draw, start = random.Random(1), (int(time.time()) // 86400 - 7) * 86_400_000
+    rows = [(series, start + 10_000 * step, draw.randrange(30) / 10)
+            for series in range(30) for step in range(1000)]
+    with workspace() as (work, cleanup):
+        (work / "store").mkdir()
+        (work / "in.csv").write_text("series,at,value\n" + "".join("%d,%d,%s\n" % row for row in rows))
+        cluster = SecureCluster(cleanup, work / "cluster", NODES, f"backup_location=file://{work}/store")
+        session, host = cluster.connect(), ("--host", NODES[0])
+
+        def statistics() -> list[Any]:
+            return [cluster.admin(node, "tables?keyspace=k")["keyspaces"][0]["tables"][0] for node in NODES]
+
+        def check(least: int, most: int) -> None:
+            sizes = [table["bytes_per_row"] for table in statistics()]
+            assert all(least < size < most for size in sizes), sizes
+            select = SimpleStatement("SELECT series, writetime(value) / 1000, value FROM k.t",
+                                     consistency_level=ConsistencyLevel.ALL, fetch_size=777)
+            assert sorted(map(tuple, session.execute(select))) == rows
+
+        session.execute("CREATE " + KEYSPACE % 2)
+        session.execute("CREATE TABLE k.t (series int, at timestamp, value double, PRIMARY KEY (series, at))"
+                        " WITH compaction = {'class': 'TimeWindowCompactionStrategy', 'enabled': false} AND "
+                        + COMPRESSION % "'chunk_length_in_kb': 16")
+        helenus("bulk", "import", *host, "--table", "k.t", "--input", work / "in.csv",
+                "--timestamp-column", "at", "--ssl")
+        check(0, 2)
+        assert "Bytes per row in SSTables: " in helenus("node", *host, "tablestats", "k")
+
+        helenus("backup", "create", *host, "--name", "whole")
+        session.execute("DROP KEYSPACE k")
+        helenus("backup", "restore", *host, "--ssl", "--from", f"file://{work}/store", "--name", "whole")
+        for node in NODES:
+            cluster.admin(node, "flush", {"keyspace": "k"})
+        check(0, 2)
+
+        session.execute("ALTER " + KEYSPACE % 3)
+        wait_until("the ranges are streamed", lambda: all(each["rows"] >= len(rows) for each in statistics()))
+        helenus("node", *host, "verify", "k")
+        check(0, 2)
+
+        for is_on, least, most in (False, 10, 40), (True, 0, 2):
+            session.execute("ALTER TABLE k.t WITH " + COMPRESSION % f"'columnar_windows': '{is_on}'")
+            for node in NODES:
+                cluster.admin(node, "compact", {"keyspace": "k"})
+            check(least, most)
+
+        session.execute("ALTER TABLE k.t WITH cold_storage = {'after': '1d'}")
+        helenus("node", *host, "repair", "k")
+        assert "0 hot, 1 cold" in helenus("node", *host, "movecold")
+        check(0, 2)
+
+
+@pytest.mark.extended
+def test_columns_wait_for_feature_level_eight() -> None:
+    old = run("env", f"HOME={USER_HOME['HOME']}", ROOT / "test/cluster/release.sh", "1.1").strip()
+    with workspace() as (work, cleanup):
+        node, other = Server(cleanup, work, NODES[0]), Server(cleanup, work, NODES[1])
+        host = "--host", node.address
+        (work / "in.csv").write_text("series,at\n" + "".join(f"1,{10**12 + at}\n" for at in range(9000)))
+
+        def restart(server: Server, launcher: str, *options: str) -> None:
+            server.kill().launcher = [launcher]
+            server.spawn(*options).ready()
+
+        def bytes_per_row(server: Server) -> float:
+            table = admin(server.address, ("", ""), "tables?keyspace=k")["keyspaces"][0]["tables"][0]
+            assert table["rows"] == 9000
+            return table["space_used_live"] / table["rows"]
+
+        for each in node, other:
+            restart(each, f"{old}/tools/bin/helenus")
+            helenus("shell", each.address, "-e", f"CREATE {KEYSPACE % 1}; CREATE TABLE k.t (series int,"
+                    " at timestamp, PRIMARY KEY (series, at))"
+                    " WITH compaction = {'class': 'TimeWindowCompactionStrategy'}")
+        restart(node, HELENUS, "--set=hold_feature_level=7")
+        helenus("bulk", "import", *host, "--table", "k.t", "--input", work / "in.csv",
+                "--timestamp-column", "at")
+        helenus("node", *host, "upgradesstables", "-a", "k")
+        restart(node, f"{old}/tools/bin/helenus")
+        helenus("node", *host, "verify", "k")
+
+        restart(node, HELENUS, "--set=hold_feature_level=7")
+        helenus("node", *host, "finalizeupgrade")
+        assert bytes_per_row(node) > 8
+        helenus("node", *host, "upgradesstables", "-a", "k")
+        assert bytes_per_row(node) < 1
+
+        helenus("node", *host, "snapshot", "-t", "columns", "k")
+        helenus("bulk", "load", "--host", other.address, "--table", "k.t",
+                "--source", next(node.data.glob("**/snapshots/columns")))
+        assert bytes_per_row(other) > 8
