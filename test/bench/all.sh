@@ -44,6 +44,8 @@ feed-reads-three     4  change-feed-reads.py --nodes 3 --replicas 2 --rows 50000
 feed-reads-nine      2  change-feed-reads.py --nodes 9 --replicas 3 --rows 9000 --rounds 6 --polls 200
 compaction           6  compaction.sh --rounds 1 --rows 1000000 --peer PEER
 compression          6  compression.py --peer PEER
+closed-windows       4  closed-windows.sh --peer PEER
+closed-windows-cpu   2  closed_windows.py cpu
 bulk-replicas        6  bulk-replicas.py
 repair-bootstrap    14  repair-bootstrap.sh PEER
 repair               8  repair.py

@@ -18,6 +18,7 @@ import struct
 import subprocess
 import sys
 import tempfile
+from collections.abc import Callable
 from contextlib import ExitStack
 from pathlib import Path
 
@@ -131,10 +132,11 @@ def measure_helenus(stack: ExitStack, options: argparse.Namespace, data: list[Ta
                   f"{micros:>7.1f} µs{ratio:>6.2f}")
 
 
-def measure_cassandra(stack: ExitStack, options: argparse.Namespace, data: list[Table], version: str) -> None:
-    work = Path(stack.enter_context(tempfile.TemporaryDirectory()))
+def start_cassandra(stack: ExitStack, options: argparse.Namespace, work: Path, version: str,
+                    profile: str) -> Callable[..., None]:
+    """Returns a function that runs a script of the peer folder for this node."""
     environment = os.environ | {
-        "PEER_VERSION": "" if version == "5.0.6" else version, "PEER_PROFILE": "latest",
+        "PEER_VERSION": "" if version == "5.0.6" else version, "PEER_PROFILE": profile,
         "PEER_NODE": "compression", "PEER_ADDR": options.address, "PEER_SKIP_GOSSIP_WAIT": "0",
         "PEER_JVM_EXTRA": "-XX:TieredStopAtLevel=1",
         "PEER_YAML_EXTRA": f"data_file_directories: [{work}]\nwrite_request_timeout: 60s",
@@ -146,6 +148,12 @@ def measure_cassandra(stack: ExitStack, options: argparse.Namespace, data: list[
 
     peer("cassandra-start.sh", "--fresh")
     stack.callback(peer, "cassandra-stop.sh")
+    return peer
+
+
+def measure_cassandra(stack: ExitStack, options: argparse.Namespace, data: list[Table], version: str) -> None:
+    work = Path(stack.enter_context(tempfile.TemporaryDirectory()))
+    peer = start_cassandra(stack, options, work, version, "latest")
     client = Client(stack, options.address)
     settings = CASSANDRA_5 if version.startswith("5.") else CASSANDRA_6
     load(client, "k", data, settings[0])
@@ -181,4 +189,5 @@ def main() -> None:
                 measure_cassandra(stack, options, data, server)
 
 
-main()
+if __name__ == "__main__":
+    main()

@@ -39,7 +39,7 @@ public final class SimulationAgent implements ClassFileTransformer {
 
     /// Not preempted: their static pools outlive a run, so the number of their atomic updates depends on earlier runs.
     private static final Set<String> POOLED_CLASSES =
-            Set.of("io/helenus/sstable/file/ZstdBlockDecoder");
+            Set.of("io/helenus/sstable/file/PooledBlockDecoder");
 
     private static Instrumentation instrumentation;
 
