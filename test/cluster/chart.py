@@ -153,13 +153,14 @@ def upgrade(release: Release) -> None:
 
 
 def old_image(release: Release) -> None:
-    """Holds an upgrade and returns to the old image, without the defaults of the chart's new values."""
+    """Holds an upgrade, without the defaults of the chart's new values, and returns to the old image."""
     release.install(f"--set=image={OLD_IMAGE},replicas=1",
                     chart=release.kubelet.images[OLD_IMAGE] / "conf/deploy/helm")
     release.upgrade(f"--set=image={IMAGE},settings.hold_feature_level=7", *WAIT)
     assert "hold_feature_level" not in release.kubectl("get", "configmap", "db", "-o=yaml")
     assert release.ready()["db-0"].container["image"] == IMAGE
-    release.upgrade(f"--set=image={OLD_IMAGE},jobs.image={IMAGE},settings.hold_feature_level=null", *WAIT)
+    release.helm("upgrade", CHART, "--reset-then-reuse-values", *WAIT,
+                 f"--set=image={OLD_IMAGE},jobs.image={IMAGE},settings.hold_feature_level=null")
     assert release.ready()["db-0"].container["image"] == OLD_IMAGE
 
 

@@ -28,7 +28,7 @@ class ApiError(Exception):
 
 
 def self_signed(key: Path, certificate: Path, names: str) -> None:
-    run("openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-subj", "/CN=test",
+    run("openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-subj", "/CN=test", "-days", "365",
         "-addext", f"subjectAltName={names}", "-keyout", key, "-out", certificate)
 
 

@@ -72,9 +72,7 @@ backup_retention: {{ .Values.backup.retention }}
 {{- end }}
 
 {{- define "helenus.settings" -}}
-{{- $settings := mergeOverwrite (include "helenus.derivedSettings" . | fromYaml) .Values.settings }}
-{{- range $name, $value := .Values.settings }}{{ if kindIs "invalid" $value }}{{ $_ := unset $settings $name }}{{ end }}{{ end }}
-{{- toYaml $settings }}
+{{ mergeOverwrite (include "helenus.derivedSettings" . | fromYaml) .Values.settings | toYaml }}
 {{- end }}
 
 {{- define "helenus.dynamodbPort" -}}
