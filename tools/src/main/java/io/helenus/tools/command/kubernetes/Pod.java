@@ -23,6 +23,17 @@ record Pod(Json.Members json) {
                 && readiness().filter(each -> each.text("status").equals("True")).isPresent();
     }
 
+    /// Whether the node runs but has not been ready since it started, as during a bootstrap or commit log replay.
+    boolean isStarting() {
+        return !isReady()
+                && !isTerminating()
+                && json.object("status").objects("containerStatuses").stream()
+                        .filter(each -> each.text("name").equals("helenus"))
+                        .map(each -> each.object("state").object("running").text("startedAt"))
+                        .anyMatch(time ->
+                                !time.isEmpty() && !lastTransition().isAfter(Instant.parse(time)));
+    }
+
     /// When the pod last became ready or unready.
     Instant lastTransition() {
         return Instant.parse(

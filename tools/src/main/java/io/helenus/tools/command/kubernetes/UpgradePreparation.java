@@ -37,17 +37,23 @@ final class UpgradePreparation {
         orphanPods();
     }
 
-    /// A decommissioned node is not ready.
+    /// A decommissioned node is not ready. Nor is a joining one, but writes count it as a pending replica: rolling back a
+    /// growth in all zones would leave no quorum.
     private void requireDecommissioned() throws IOException, InterruptedException {
-        List<String> serving =
-                release.pods().stream()
-                        .filter(pod -> pod.isReady() && !pods.contains(pod.name()))
-                        .map(Pod::name)
-                        .toList();
+        List<Pod> dropped =
+                release.pods().stream().filter(pod -> !pods.contains(pod.name())).toList();
+        List<String> serving = dropped.stream().filter(Pod::isReady).map(Pod::name).toList();
         if (!serving.isEmpty()) {
             throw new IOException(
                     "This change would delete pods that still own data: %s. Run 'nodetool decommission' in each, and wait until it is no longer ready"
                             .formatted(String.join(", ", serving)));
+        }
+        List<String> starting = dropped.stream().filter(Pod::isStarting).map(Pod::name).toList();
+        if (!starting.isEmpty()) {
+            throw new IOException(
+                    ("This change would delete pods that are joining or restarting: %s. Decommission each once it is ready,"
+                                    + " or run 'nodetool abortbootstrap'. If 'nodetool status' does not list them, remove them with 'kubectl scale'")
+                            .formatted(String.join(", ", starting)));
         }
     }
 

@@ -22,7 +22,8 @@ final class RolloutTest {
     private static final String POD =
             """
             {"metadata": {"name": "db-%s-0", "labels": {"controller-revision-hash": "%s"}},
-             "status": {"conditions": [{"type": "Ready", "status": "%s", "lastTransitionTime": "%s"}]}}
+             "status": {"conditions": [{"type": "Ready", "status": "%s", "lastTransitionTime": "%s"}],
+              "containerStatuses": [{"name": "helenus", "state": {"running": {"startedAt": "2026-01-01T00:00:00Z"}}}]}}
             """;
 
     private final List<String> changes = new ArrayList<>();
@@ -82,6 +83,14 @@ final class RolloutTest {
         pods = List.of(ready("a", "old"), ready("b", "old"), unready("c", "old", 0));
         assertThatThrownBy(new UpgradePreparation(release, List.of("db-a-0"), "1Gi", _ -> {})::run)
                 .hasMessageContaining("still own data: db-b-0.");
+    }
+
+    @Test
+    void refusesToDropAJoiningPodButNotADecommissionedOrExitedOne() {
+        String exited = unready("d", "old", -5).replace("running", "terminated");
+        pods = List.of(ready("a", "old"), unready("b", "old", -5), unready("c", "old", 60), exited);
+        assertThatThrownBy(new UpgradePreparation(release, List.of("db-a-0"), "1Gi", _ -> {})::run)
+                .hasMessageContaining("joining or restarting: db-b-0.");
     }
 
     @Test
