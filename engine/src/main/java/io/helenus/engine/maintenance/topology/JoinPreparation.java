@@ -10,12 +10,14 @@ import io.helenus.engine.cluster.OperationChecks;
 import io.helenus.engine.cluster.OperationKind;
 import io.helenus.engine.cluster.PlaceholderAddress;
 import io.helenus.engine.cluster.agreement.Outcome;
+import io.helenus.engine.cluster.identity.NodeNames;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.gossip.Endpoint;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -134,6 +136,10 @@ public final class JoinPreparation {
         ClusterNode holder = state.node(self.endpoint());
         if (holder == null || holder.hostId().equals(self.hostId())) {
             return null;
+        }
+        Optional<String> name = NodeNames.read(holder.release());
+        if (name.isPresent() && !name.equals(NodeNames.read(self.release()))) {
+            return null; // another pod, which resumes at its new address
         }
         OperationKind kind = OperationKind.of(state, holder);
         boolean isUnfinished =

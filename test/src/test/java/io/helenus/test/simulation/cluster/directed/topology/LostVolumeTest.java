@@ -86,6 +86,23 @@ final class LostVolumeTest {
     }
 
     @Test
+    void anotherNameAtTheSameAddressAbortsNoReplacement(Script script) {
+        SimulatedNode lost = start(script, 3);
+        script.cluster.forget(lost);
+        SimulatedNode first = startEmpty(script, lost, "db-2", false);
+        script.await(
+                "the replacement begins", 60, () -> script.cluster.state().nodes().size() == 4);
+        var members = script.cluster.state().nodes().keySet();
+        script.cluster.forget(first);
+        script.sleep(30 * SECOND);
+        SimulatedNode other = startEmpty(script, first, "db-3", true);
+        script.await("the new node exits", 60, () -> other.lastExit().contains("If it has moved"));
+        script.cluster.forget(other);
+        assertThat(script.cluster.state().nodes()).containsOnlyKeys(members);
+        assertReplaced(script, lost, startEmpty(script, lost, "db-2", false));
+    }
+
+    @Test
     void oneOtherReplicaIsRequiredAndSufficient(Script script) {
         SimulatedNode lost = start(script, 3);
         for (int factor = 1; factor <= 2; factor++) {
