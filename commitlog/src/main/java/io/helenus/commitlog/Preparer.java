@@ -384,7 +384,7 @@ final class Preparer implements LogAgent {
             files.move(temporary, path);
             lastId = id;
             files.forceDirectory(options.directory());
-            SegmentMemory memory = Segment.openMemory(kind, path, bytes, file);
+            SegmentMemory memory = Segment.openMemory(kind, path, bytes, file, space);
             Segment segment = new Segment(id, path, bytes, memory, file, readyTo);
             segment.cipher = cipher;
             listed.add(id);

@@ -1,6 +1,7 @@
 package io.helenus.commitlog;
 
 import io.helenus.commitlog.files.LogFile;
+import io.helenus.commitlog.files.LogSpace;
 import io.helenus.commitlog.files.SegmentFormat;
 import io.helenus.commitlog.files.SegmentMark;
 import io.helenus.commitlog.memory.ChannelMemory;
@@ -267,11 +268,12 @@ final class Segment {
         }
     }
 
-    static SegmentMemory openMemory(SegmentKind kind, Path path, int bytes, LogFile file)
+    static SegmentMemory openMemory(
+            SegmentKind kind, Path path, int bytes, LogFile file, LogSpace space)
             throws IOException {
         return switch (usable(kind, SegmentMemory.FORCE_COVERS_MAPPINGS)) {
-            case MAPPED -> new ChronicleMemory(path, bytes);
-            case MEMORY_SEGMENT -> new ForeignMemory(path, bytes);
+            case MAPPED -> new ChronicleMemory(path, bytes, space);
+            case MEMORY_SEGMENT -> new ForeignMemory(path, bytes, space);
             case CHANNEL -> new ChannelMemory(file);
         };
     }

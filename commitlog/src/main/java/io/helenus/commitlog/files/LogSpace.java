@@ -1,12 +1,19 @@
 package io.helenus.commitlog.files;
 
-/// The disk space that a log can release: its full segments, and those that await reuse. Thread-safe; never blocks.
+import java.util.function.LongSupplier;
+
+/// The disk space that a log can release: its full segments, and those that await reuse. Thread-safe.
 public final class LogSpace {
+    /// More than a disk takes between two checks.
+    private static final long NEARLY_FULL_BYTES = 1L << 30;
+
     private final int segmentBytes;
     private final long totalBytesMax;
     private final Runnable wakeAgent;
     private volatile long releasableBytes;
     private volatile long releasableSegmentsMax = Integer.MAX_VALUE;
+    private volatile LongSupplier freeBytes = () -> Long.MAX_VALUE;
+    private volatile boolean isNearlyFull;
 
     public LogSpace(int segmentBytes, long totalBytesMax, Runnable wakeAgent) {
         this.segmentBytes = segmentBytes;
@@ -24,6 +31,22 @@ public final class LogSpace {
         if (releasableBytes > bytes) {
             wakeAgent.run();
         }
+    }
+
+    /// Starts measuring the free space, for a file system on which an append can need some. May block.
+    public void watch(LongSupplier volumeFreeBytes) {
+        freeBytes = volumeFreeBytes;
+        checkFreeSpace();
+    }
+
+    /// To be called several times a second. May block.
+    public void checkFreeSpace() {
+        isNearlyFull = freeBytes.getAsLong() < NEARLY_FULL_BYTES;
+    }
+
+    /// False unless the volume is watched.
+    public boolean isNearlyFull() {
+        return isNearlyFull;
     }
 
     /// For the prepare agent, as are the methods below.

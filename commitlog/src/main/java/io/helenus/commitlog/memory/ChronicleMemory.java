@@ -1,5 +1,6 @@
 package io.helenus.commitlog.memory;
 
+import io.helenus.commitlog.files.LogSpace;
 import io.helenus.commitlog.files.SegmentFormat;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -19,7 +20,7 @@ public final class ChronicleMemory extends SegmentMemory {
     private final @Nullable NativeStores stores;
     private boolean closed; // of the closing thread alone
 
-    public ChronicleMemory(Path path, int bytes) throws IOException {
+    public ChronicleMemory(Path path, int bytes, LogSpace space) throws IOException {
         file = MappedFile.ofSingle(path.toFile(), bytes, false);
         file.singleThreadedCheckDisabled(
                 true); // made by one agent, closed by whoever closes the log
@@ -30,7 +31,7 @@ public final class ChronicleMemory extends SegmentMemory {
             throw e;
         }
         try {
-            stores = NativeStores.open(path, store.addressForWrite(0));
+            stores = NativeStores.open(path, store.addressForWrite(0), space);
         } catch (IOException | RuntimeException | Error e) {
             close();
             throw e;

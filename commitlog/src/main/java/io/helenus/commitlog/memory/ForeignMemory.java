@@ -1,5 +1,6 @@
 package io.helenus.commitlog.memory;
 
+import io.helenus.commitlog.files.LogSpace;
 import io.helenus.commitlog.files.SegmentFormat;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -21,12 +22,12 @@ public final class ForeignMemory extends SegmentMemory {
     private final @Nullable NativeStores stores;
     private boolean closed; // of the closing thread alone
 
-    public ForeignMemory(Path path, int bytes) throws IOException {
+    public ForeignMemory(Path path, int bytes, LogSpace space) throws IOException {
         arena = Arena.ofShared();
         try (FileChannel channel =
                 FileChannel.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
             segment = channel.map(FileChannel.MapMode.READ_WRITE, 0, bytes, arena);
-            stores = NativeStores.open(path, segment.address());
+            stores = NativeStores.open(path, segment.address(), space);
         } catch (IOException | RuntimeException e) {
             arena.close();
             throw e;

@@ -1,5 +1,6 @@
 package io.helenus.commitlog.memory;
 
+import io.helenus.commitlog.files.LogSpace;
 import io.helenus.commitlog.files.SegmentFormat;
 import java.io.EOFException;
 import java.io.FileDescriptor;
@@ -36,18 +37,19 @@ final class NativeStores {
     private static final Set<String> COPY_ON_WRITE = Set.of("btrfs", "zfs", "bcachefs", "f2fs");
 
     /// On these the same holds once the file shares its blocks with a copy, which a plain `cp` can make at any time.
+    /// The check costs a system call and takes the process's memory map lock, so it runs only on a nearly full volume.
     private static final Set<String> REFLINKING = Set.of("xfs", "ocfs2");
 
     private final long address;
-    private final boolean mayShareBlocks;
+    private final LogSpace space;
     private final RandomAccessFile file; // unlike a channel, it survives an interrupt
     private final int descriptor;
     private final MemorySegment staging = Arena.ofAuto().allocate(STAGING_BYTES, Long.BYTES);
     private int unprobedEnd; // of the current record, or 0
     private int writablePage; // the last that the current record has made writable, or -1
 
-    private NativeStores(Path path, long address, boolean mayShareBlocks) throws IOException {
-        this.mayShareBlocks = mayShareBlocks;
+    private NativeStores(Path path, long address, LogSpace space) throws IOException {
+        this.space = space;
         this.address = address;
         file = new RandomAccessFile(path.toFile(), "rw");
         descriptor = numberOf(file.getFD());
@@ -65,7 +67,7 @@ final class NativeStores {
 
     /// @param address of the file's mapping
     /// @return null except on Linux with `--enable-native-access`, and on a copy-on-write file system
-    static @Nullable NativeStores open(Path path, long address) throws IOException {
+    static @Nullable NativeStores open(Path path, long address, LogSpace space) throws IOException {
         if (!SegmentMemory.FORCE_COVERS_MAPPINGS
                 || !NativeStores.class.getModule().isNativeAccessEnabled()) {
             return null;
@@ -76,9 +78,10 @@ final class NativeStores {
         } catch (IOException _) {
             return null; // its mount is not listed, as in a chroot
         }
-        return COPY_ON_WRITE.contains(type)
-                ? null
-                : new NativeStores(path, address, REFLINKING.contains(type));
+        if (REFLINKING.contains(type)) {
+            space.watch(path.resolveSibling(".").toFile()::getUsableSpace);
+        }
+        return COPY_ON_WRITE.contains(type) ? null : new NativeStores(path, address, space);
     }
 
     /// The record's first store to the mapping reads the byte before `end` through the file. That turns a
@@ -91,7 +94,7 @@ final class NativeStores {
     /// One thread at a time.
     void put(int at, byte[] source, int offset, int length) {
         try {
-            if (length > STAGING_BYTES || (mayShareBlocks && !makeWritable(at, length))) {
+            if (length > STAGING_BYTES || (space.isNearlyFull() && !makeWritable(at, length))) {
                 write(at, source, offset, length);
             } else {
                 store(at, source, offset, length);

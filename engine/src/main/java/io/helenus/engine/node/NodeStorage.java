@@ -242,6 +242,7 @@ final class NodeStorage {
         }
         budget.addReleasable(
                 log.options().directory(), log.space()::releasableBytes, log.space()::limit);
+        budget.addCheck(log.space()::checkFreeSpace);
         if (archive != null) {
             budget.add(data, archive.archiver()::backlogBytes, archive.archiver()::limitBacklog);
         }

@@ -37,6 +37,7 @@ public final class DiskBudget {
     private final Path dataDirectory;
     private final long freeBytesMin;
     private final List<Share> shares = new CopyOnWriteArrayList<>();
+    private final List<Runnable> checks = new CopyOnWriteArrayList<>();
     private final Map<Path, Object> volumes = new ConcurrentHashMap<>();
     private volatile long dataReserveBytes;
 
@@ -57,6 +58,11 @@ public final class DiskBudget {
         shares.add(new Share(directory, false, heldBytes, limit));
     }
 
+    /// Adds a consumer's own check of its volume, which [#enforce] runs.
+    public void addCheck(Runnable check) {
+        checks.add(check);
+    }
+
     /// Sets the free space below which the data disk is [DiskLevel#FULL].
     void setDataReserve(long bytes) {
         dataReserveBytes = bytes;
@@ -64,6 +70,7 @@ public final class DiskBudget {
 
     /// Gives each consumer its limit, which stays the same while that consumer alone grows or shrinks.
     public void enforce() {
+        checks.forEach(Runnable::run);
         for (Share share : shares) {
             long held = share.heldBytes.getAsLong();
             share.wasUsed |= held > 0;
