@@ -53,9 +53,12 @@ final class AuditSettings {
                 Setting.derived(
                         SECTION + "max_log_size",
                         bytes(),
-                        values ->
-                                values.shareOfVolume(
-                                        directory, 8, 1 << 20, defaults.logBytesMax()));
+                        values -> defaultLogBytes(values, defaults.logBytesMax()));
+    }
+
+    private long defaultLogBytes(SettingValues values, long bytesMax) {
+        long share = values.shareOfVolume(directory, 8, 1 << 20, bytesMax);
+        return share == bytesMax || values.hasEarlierAuditLog(directory) ? bytesMax : share;
     }
 
     private <T> Selection<T> selection(

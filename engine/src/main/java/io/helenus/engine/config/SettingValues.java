@@ -1,5 +1,6 @@
 package io.helenus.engine.config;
 
+import io.helenus.engine.server.audit.AuditOptions;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -12,6 +13,7 @@ final class SettingValues {
     private final Machine machine;
     private final Map<Setting<?>, Object> given = new HashMap<>();
     private final Map<Path, Long> volumeBytes = new ConcurrentHashMap<>();
+    private final Map<Path, Boolean> earlierAuditLogs = new ConcurrentHashMap<>();
 
     SettingValues(Machine machine) {
         this.machine = machine;
@@ -26,6 +28,10 @@ final class SettingValues {
         long volume =
                 volumeBytes.computeIfAbsent(get(directory), machine.volumeBytes()::applyAsLong);
         return Math.clamp((volume / divisor) >> 20 << 20, bytesMin, bytesMax);
+    }
+
+    boolean hasEarlierAuditLog(Setting<Path> directory) {
+        return earlierAuditLogs.computeIfAbsent(get(directory), AuditOptions::isFromEarlierRelease);
     }
 
     /// Keeps later calls, which may come from an event loop, away from the disk.

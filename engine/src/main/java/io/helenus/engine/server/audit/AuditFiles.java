@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
 final class AuditFiles implements AutoCloseable {
     static final String CURRENT = "audit.jsonl";
 
+    /// An empty file that marks a log whose default size is a share of its volume.
+    private static final String SIZED_BY_VOLUME = ".sized-by-volume";
+
     private static final long FILE_BYTES_MAX = 256L << 20;
 
     /// The log is deleted in steps of at most this fraction.
@@ -46,7 +49,22 @@ final class AuditFiles implements AutoCloseable {
     AuditFiles(Path directory) throws IOException {
         this.directory = directory;
         current = directory.resolve(CURRENT);
+        if (!isFromEarlierRelease(directory) && !Files.exists(directory.resolve(SIZED_BY_VOLUME))) {
+            Files.createFile(Files.createDirectories(directory).resolve(SIZED_BY_VOLUME));
+        }
         var _ = channel();
+    }
+
+    static boolean isFromEarlierRelease(Path directory) {
+        if (!Files.isDirectory(directory) || Files.exists(directory.resolve(SIZED_BY_VOLUME))) {
+            return false;
+        }
+        try (Stream<Path> all = Files.list(directory)) {
+            return all.map(file -> file.getFileName().toString())
+                    .anyMatch(name -> name.equals(CURRENT) || ROLLED.matcher(name).matches());
+        } catch (IOException _) {
+            return true; // deletes less
+        }
     }
 
     /// The size at which a file is rolled.

@@ -48,6 +48,12 @@ public record AuditOptions(
                 16L << 30);
     }
 
+    /// Whether release 1.1 or earlier began the log in a directory. Such a log keeps the size of [#defaults], so that an
+    /// upgrade deletes no records. Blocks.
+    public static boolean isFromEarlierRelease(Path directory) {
+        return AuditFiles.isFromEarlierRelease(directory);
+    }
+
     AuditOptions withEnabled(boolean on) {
         return new AuditOptions(
                 on, directory, filter, rollCycle, block, queueBytesMax, logBytesMax);

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.helenus.engine.Helenus;
+import io.helenus.engine.config.Machine;
+import io.helenus.engine.config.Settings;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.query.ClientState;
 import io.helenus.engine.query.Request;
@@ -176,6 +178,34 @@ class AuditLogTest {
         assertThat(Files.readAllLines(file).getLast())
                 .startsWith("{\"timestamp\"")
                 .contains("next");
+    }
+
+    @Test
+    void onlyANewLogIsSizedByItsVolume() throws IOException {
+        assertThat(limitAfterRolling(directory.resolve("new"))).isEqualTo(MIB);
+
+        Path earlier =
+                Files.write(
+                        directory.resolve("audit-20260101T000000.000Z.jsonl"), new byte[2 << 20]);
+        assertThat(limitAfterRolling(directory)).isEqualTo(16_384 * MIB);
+        assertThat(earlier).exists();
+    }
+
+    /// Returns the default size at the next start.
+    private long limitAfterRolling(Path logs) throws IOException {
+        AuditOptions options = defaultsOnSmallVolume(logs);
+        try (AuditFiles files = new AuditFiles(logs)) {
+            files.append(new byte[] {'\n'}, millis.get(), options);
+            files.append(new byte[] {'\n'}, millis.addAndGet(3_600_000), options);
+        }
+        return defaultsOnSmallVolume(logs).logBytesMax();
+    }
+
+    private AuditOptions defaultsOnSmallVolume(Path logs) {
+        return Settings.builder(new Machine(1L << 30, 2, directory, _ -> 8 * MIB))
+                .set("audit_logging_options.audit_logs_dir", logs.toString())
+                .build()
+                .audit();
     }
 
     @Test
