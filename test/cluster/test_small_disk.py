@@ -26,11 +26,11 @@ class Volume:
         self.work, self.cleanup, self.path = work, cleanup, work / NODE
         self.session: Any = None
 
-    def start(self, *mount: object, replicas: int = 1) -> Server:
+    def start(self, *mount: object, replicas: int = 1, options: tuple[str, ...] = ()) -> Server:
         self.path.mkdir(exist_ok=True)
         run("mount", *mount, self.path)
         self.cleanup.callback(run, "umount", self.path)
-        server = Server(self.cleanup, self.work, NODE).spawn().ready()
+        server = Server(self.cleanup, self.work, NODE).spawn(*options).ready()
         cluster = Cluster([NODE], load_balancing_policy=WhiteListRoundRobinPolicy([NODE]), compression=False,
                           default_retry_policy=FallthroughRetryPolicy(), protocol_version=4,
                           connect_timeout=60, control_connection_timeout=60)
@@ -91,6 +91,20 @@ def test_hints_leave_space_for_writes(volume: Volume) -> None:
     volume.write(400)
     assert 40 * MIB < sum(each.stat().st_size for each in (volume.path / "hints").iterdir()) < 100 * MIB
     assert "hints_total_space" in server.output.read_text()
+
+
+@pytest.mark.extended
+def test_the_archive_backlog_leaves_space_for_writes(volume: Volume) -> None:
+    store = volume.work / "store"
+    server = volume.start("-t", "tmpfs", "-o", "size=512m", "tmpfs",
+                          options=(f"--set=backup_location=file://{store}", "--set=archive_max_backlog=8GiB",
+                                   "--set=min_free_space_per_drive=180MiB"))
+    wait_until("the archive has begun", lambda: any(store.glob("**/head")))
+    store.rename(volume.work / "unreachable")
+    store.touch()
+    volume.write(190)  # more than it leaves for writes, but less than it leaves free
+    wait_until("the backlog is given up", lambda: "exceeded the free disk space" in server.output.read_text())
+    wait_until("the log is released", lambda: volume.free() > 300)
 
 
 @pytest.mark.extended

@@ -19,6 +19,9 @@ import org.slf4j.LoggerFactory;
 public final class ChunkCache {
     private static final Logger LOG = LoggerFactory.getLogger(ChunkCache.class);
 
+    /// Read-ahead passes through the cache: without one, a scan would download each chunk several times.
+    private static final long LIMIT_BYTES_MIN = 4 << 20;
+
     private final StorageFiles files;
     private final Path directory;
     private final long configuredBytes;
@@ -115,7 +118,7 @@ public final class ChunkCache {
 
     /// Keeps the cache below its configured size while disk space is short.
     public void limit(long diskBytes) {
-        bytesMax = Math.min(configuredBytes, diskBytes);
+        bytesMax = Math.min(configuredBytes, Math.max(diskBytes, LIMIT_BYTES_MIN));
         evict();
     }
 

@@ -7,6 +7,7 @@ import io.helenus.engine.GoldenFile;
 import io.helenus.engine.backup.objects.ContentHash;
 import io.helenus.engine.backup.objects.SSTableObjects;
 import io.helenus.engine.backup.objects.StoredObject;
+import io.helenus.engine.cluster.disk.DiskBudget;
 import io.helenus.engine.node.environment.NodeLocation;
 import io.helenus.engine.node.environment.ObjectStores;
 import io.helenus.engine.storage.files.ForwardingFiles;
@@ -33,6 +34,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -145,6 +147,38 @@ final class ColdFilesTest {
 
         cache(3).load();
         assertThat(cachedChunks()).isEqualTo(3);
+    }
+
+    @Test
+    void theCacheFollowsTheFreeSpaceAndKeepsEnoughForReadAhead() throws IOException {
+        AtomicLong free = new AtomicLong(54 << 20);
+        StorageFiles volume =
+                new ForwardingFiles(disk) {
+                    @Override
+                    public long usableBytes(Path any) {
+                        return free.get();
+                    }
+                };
+        ChunkCache cache = new ChunkCache(disk, directory.resolve("cache"), 8 << 20);
+        DiskBudget budget = new DiskBudget(volume, directory, 50 << 20);
+        budget.addReleasable(directory, cache::bytes, cache::limit);
+        for (int i = 0; i < 8; i++) {
+            cache.put("chunk" + i, new byte[1 << 20]);
+        }
+        budget.enforce();
+        assertThat(cachedChunks()).isEqualTo(6);
+
+        free.set(0);
+        budget.enforce();
+        try (BlockFile file = files(cache, atOnce).open(path)) {
+            assertReads(file, 0, content.length);
+        }
+        assertThat(gets).hasSizeLessThan(CHUNKS / 6);
+        assertThat(cache.bytes()).isLessThanOrEqualTo(4 << 20);
+
+        free.set(1 << 30);
+        budget.enforce();
+        assertThat(cache.bytesMax()).isEqualTo(8 << 20);
     }
 
     @Test
