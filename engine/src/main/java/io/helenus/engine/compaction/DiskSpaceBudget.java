@@ -3,6 +3,8 @@ package io.helenus.engine.compaction;
 import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.util.clock.MonotonicClock;
+import io.helenus.sstable.columnar.BlockLayout;
+import io.helenus.sstable.window.WindowLayouts;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -41,12 +43,16 @@ final class DiskSpaceBudget {
         }
     }
 
-    /// The size that a merge's output may have. Columns expand if the table no longer uses them.
+    /// The size that a merge's output may have. Columns expand if the table no longer uses them, or if a longer window
+    /// has made them part of the open one.
     static long outputBytes(TableStore table, List<SSTable> inputs) {
-        boolean keepsColumns = table.settings().layouts().get().usesColumns();
-        return inputs.stream()
-                .mapToLong(file -> keepsColumns ? file.file().bytes() : file.bytesAsRows())
-                .sum();
+        WindowLayouts layouts = table.settings().layouts().get();
+        long bytes = 0;
+        for (SSTable input : inputs) {
+            boolean keepsColumns = layouts.of(input.file().maxTimestamp()) == BlockLayout.COLUMNS;
+            bytes += keepsColumns ? input.file().bytes() : input.bytesAsRows();
+        }
+        return bytes;
     }
 
     /// Leaves the largest files out as long as there is too little room.

@@ -23,6 +23,7 @@ class ColumnarWindowsTest {
 
     private final CompactedTable t = new CompactedTable(new Random(1), settings()).withOneClock();
     private boolean usesColumns = true;
+    private TimeWindows windows = DAYS;
     private int rows;
 
     private TableSettings settings() {
@@ -37,7 +38,7 @@ class ColumnarWindowsTest {
                 List.of(),
                 false,
                 DAYS,
-                () -> new WindowLayouts(usesColumns ? DAYS : null, t.nowSeconds * 1_000));
+                () -> new WindowLayouts(usesColumns ? windows : null, t.nowSeconds * 1_000));
     }
 
     @BeforeEach
@@ -131,6 +132,23 @@ class ColumnarWindowsTest {
         flushRows(1, 10);
         assertThat(layoutsOn(2)).containsExactly(ROWS, ROWS);
         assertThat(t.compactions().history()).isEmpty();
+    }
+
+    @Test
+    void columnsInAReopenedWindowNeedTheDiskSpaceOfRows() {
+        flushRows(0, 1000);
+        t.disk.setUsableBytes(4 * t.table().sstables().getFirst().file().bytes());
+        var whileClosed = t.compactions().major(t.table(), false);
+        t.node.runExecutor();
+        assertThat(whileClosed).isCompleted();
+
+        windows = new TimeWindows(7 * DAYS.windowMillis(), 1_000);
+        var reopened = t.compactions().major(t.table(), false);
+        t.node.runExecutor();
+        assertThat(reopened.exceptionNow()).hasMessageStartingWith("Not enough space");
+        assertThat(t.table().sstables().getFirst().reader().metadata().layout()).isEqualTo(COLUMNS);
+        t.disk.setUsableBytes(Long.MAX_VALUE);
+        t.events.removeIf(event -> event.contains("Not enough space"));
     }
 
     @Test
