@@ -62,8 +62,9 @@
 /// | another node of this rack | follows the request | in other racks | 4 KiB |
 ///
 /// No request waits for a hash, so all replicas read at the same time. Whether a hash follows depends on the average
-/// size of similar responses. The replica then holds its response for 2 to 25 ms at most, depending on its size and on the
-/// time that the read took, and otherwise sends the rows. Paxos promises and `EXPLAIN ANALYZE` use no hashes.
+/// size of similar responses. The replica then holds its response for 2 to 25 ms at most (250 ms for a scan), depending
+/// on its size and on the time that the read took, and otherwise sends the rows.
+/// Paxos promises and `EXPLAIN ANALYZE` use no hashes.
 ///
 /// # Projection
 ///

@@ -3,6 +3,7 @@ package io.helenus.engine.replication.replica;
 import io.helenus.engine.cluster.messaging.Message;
 import io.helenus.engine.cluster.messaging.Timer;
 import io.helenus.engine.replication.replica.protocol.ReadCondition;
+import io.helenus.engine.replication.replica.protocol.ReadRequest;
 import io.helenus.engine.util.clock.MonotonicClock;
 import io.helenus.gossip.Endpoint;
 import io.helenus.sstable.model.ByteWriter;
@@ -20,6 +21,9 @@ public final class ConditionalResponses {
     private static final long WAIT_NANOS_MIN = 2_000_000;
 
     private static final long WAIT_NANOS_MAX = 25_000_000;
+
+    /// Scans do not make a replica count as slow, and two replicas often finish a large one far apart.
+    private static final long SCAN_WAIT_NANOS_MAX = 250_000_000;
 
     /// A large response is worth a longer wait.
     private static final long WAIT_NANOS_PER_BYTE = 200;
@@ -63,11 +67,16 @@ public final class ConditionalResponses {
     }
 
     /// The callback for a read that is about to start.
-    ReplicaReader.Requester callback(ReplicaRequest request, ReadCondition condition) {
+    ReplicaReader.Requester callback(
+            ReplicaRequest request, ReadRequest read, ReadCondition condition) {
         return switch (condition.kind()) {
             case NONE -> request;
-            case NO_HASH, HASH -> new Callback(request, condition, 0);
-            case HASH_FOLLOWS -> new Callback(request, condition, nanoTime.getAsLong());
+            case NO_HASH, HASH -> new Callback(request, condition, 0, 0);
+            case HASH_FOLLOWS -> {
+                boolean isScan = !read.ranges().isEmpty() && read.ranges().getFirst().isScan();
+                long waitNanosMax = isScan ? SCAN_WAIT_NANOS_MAX : WAIT_NANOS_MAX;
+                yield new Callback(request, condition, nanoTime.getAsLong(), waitNanosMax);
+            }
         };
     }
 
@@ -144,11 +153,17 @@ public final class ConditionalResponses {
         private final ReplicaRequest request;
         private final ReadCondition condition;
         private final long begunNanos;
+        private final long waitNanosMax;
 
-        Callback(ReplicaRequest request, ReadCondition condition, long begunNanos) {
+        Callback(
+                ReplicaRequest request,
+                ReadCondition condition,
+                long begunNanos,
+                long waitNanosMax) {
             this.request = request;
             this.condition = condition;
             this.begunNanos = begunNanos;
+            this.waitNanosMax = waitNanosMax;
         }
 
         @Override
@@ -173,8 +188,7 @@ public final class ConditionalResponses {
             long wait = WAIT_NANOS_MIN + (now - begunNanos) + WAIT_NANOS_PER_BYTE * rows.length();
             awaitHash(
                     new Key(request.coordinator(), condition.value()),
-                    new Response(
-                            request, rows, status, hash, now + Math.min(wait, WAIT_NANOS_MAX)));
+                    new Response(request, rows, status, hash, now + Math.min(wait, waitNanosMax)));
         }
 
         @Override

@@ -318,7 +318,7 @@ public final class ReplicaServer {
         if (condition.wantsStatus() && !storage.shortcuts().isEnabled(Shortcut.RESPONSE_HASHES)) {
             condition = ReadCondition.NO_HASH;
         }
-        ranges.read(read, conditional.callback(request, condition));
+        ranges.read(read, conditional.callback(request, read, condition));
     }
 
     private void digest(ReplicaRequest request) {

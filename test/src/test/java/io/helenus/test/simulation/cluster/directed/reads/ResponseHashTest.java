@@ -84,6 +84,28 @@ final class ResponseHashTest {
         assertThat(bytesBetweenRacks).isLessThan(1_000);
     }
 
+    /// These scans are large enough for the replicas to filter and to omit values.
+    @Test
+    void aggregatesAndFiltersSendNoRows(Script script) {
+        start(script, Map.of("dc1", 3));
+        String all = IntStream.range(0, ROWS).mapToObj(String::valueOf).collect(joining(","));
+        for (int k = 2; k <= 10; k++) {
+            script.execute(
+                    ALL, "UPDATE t SET w = %s WHERE k = %s AND c IN (%s)".formatted(k, k, all));
+        }
+        script.post(script.node(0), "/v1/flush");
+        assertThat(script.value(script.node(0), QUORUM, "SELECT count(*) FROM t"))
+                .isEqualTo(10L * ROWS);
+        assertThat(bytesBetweenRacks).isLessThan(2_000);
+        assertThat(
+                        script.execute(
+                                script.node(0),
+                                QUORUM,
+                                "SELECT * FROM t WHERE w > 9 ALLOW FILTERING"))
+                .hasSize(ROWS);
+        assertThat(bytesBetweenRacks).isLessThan(4_000);
+    }
+
     @Test
     void aDifferenceTakesOneRoundTripAndIsRepaired(Script script) {
         start(script, Map.of("dc1", 3));
@@ -139,6 +161,21 @@ final class ResponseHashTest {
             assertThat(script.execute(QUORUM, PARTITION)).hasSize(ROWS);
         }
         assertThat(script.world.now() - began).isLessThan(40 * MILLI);
+    }
+
+    @Test
+    void aLargeScanWaitsLongerForItsHash(Script script) {
+        start(script, Map.of("dc1", 3));
+        script.define("CREATE TABLE large (k int PRIMARY KEY, v text)");
+        script.execute(ALL, "INSERT INTO large (k, v) VALUES (1, '" + "x".repeat(400_000) + "')");
+        script.post(script.node(0), "/v1/flush");
+        try (var _ =
+                script.faults.filter(frame ->
+                        frame.verb() == Verb.READ_HASH ? 50 * MILLI : MessageFilter.DELIVER)) {
+            assertThat(script.execute(script.node(0), QUORUM, "SELECT * FROM large")).hasSize(1);
+        }
+        assertThat(hashes).isPositive();
+        assertThat(bytesBetweenRacks).isLessThan(300);
     }
 
     @Test
