@@ -87,7 +87,9 @@ public final class KeyRange {
 
     /// Whether it may be more than a partition.
     public boolean isScan() {
-        return start.length <= RowKeys.TOKEN_BYTES || end.length <= RowKeys.TOKEN_BYTES;
+        return start.length <= RowKeys.TOKEN_BYTES
+                || end.length <= RowKeys.TOKEN_BYTES
+                || endsWithRing();
     }
 
     public boolean isEmpty() {

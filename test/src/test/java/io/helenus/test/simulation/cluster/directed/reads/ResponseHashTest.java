@@ -167,14 +167,14 @@ final class ResponseHashTest {
     void aLargeScanWaitsLongerForItsHash(Script script) {
         start(script, Map.of("dc1", 3));
         script.define("CREATE TABLE large (k int PRIMARY KEY, v text)");
-        script.execute(ALL, "INSERT INTO large (k, v) VALUES (1, '" + "x".repeat(400_000) + "')");
+        script.execute(ALL, "UPDATE large SET v = '" + "x".repeat(400_000) + "' WHERE k IN (1, 2)");
         script.post(script.node(0), "/v1/flush");
         try (var _ =
                 script.faults.filter(frame ->
                         frame.verb() == Verb.READ_HASH ? 50 * MILLI : MessageFilter.DELIVER)) {
-            assertThat(script.execute(script.node(0), QUORUM, "SELECT * FROM large")).hasSize(1);
+            assertThat(script.execute(script.node(0), QUORUM, "SELECT * FROM large")).hasSize(2);
         }
-        assertThat(hashes).isPositive();
+        assertThat(hashes).as("the second request starts at a row").isEqualTo(2);
         assertThat(bytesBetweenRacks).isLessThan(300);
     }
 
