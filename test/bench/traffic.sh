@@ -13,6 +13,7 @@
 #   --seconds SECONDS     of each measurement (3)
 #   --rounds N            (1); the tables have the mean bytes and the least CPU. Comparing CPU takes three or more
 #   --heap SIZE           of each node (1G)
+#   --attach FILE         also measures the running clusters that "shapes.sh --serve FILE" describes
 #   --first-address IP    of three for each cluster; --peer DIR has Cassandra's scripts
 #
 # Exits with 1 if a request fails, or if helenus sends more bytes than its target or than a Cassandra.
@@ -23,8 +24,8 @@ cd "${BASH_SOURCE[0]%/*}/../.."
 . test/bench/java.sh
 . test/bench/servers.sh
 
-servers=helenus baseline=1.1 in_flight=32,1 requests='.*' warmup=3 seconds=3 rounds=1 heap=1G
-take_options 'servers baseline in-flight requests warmup seconds rounds heap first-address' peer "$@"
+servers=helenus baseline=1.1 in_flight=32,1 requests='.*' warmup=3 seconds=3 rounds=1 heap=1G attach=''
+take_options 'servers baseline in-flight requests warmup seconds rounds heap first-address' 'attach peer' "$@"
 [[ $servers =~ ^(((helenus|baseline)(-one-rack)?|cassandra-(none|all))(,|$))+$ ]] || { echo "Unknown server in $servers" >&2; exit 2; }
 
 # The time of a compiler thread that has ended could not be left out.
@@ -63,5 +64,6 @@ for name in ${servers//,/ }; do
       ;;
   esac
 done
+[ -z "$attach" ] || mapfile -t -O ${#descriptions[@]} descriptions <"$attach"
 bench_program 512m shapes.TrafficBench --in-flight "$in_flight" --requests "$requests" --warmup "$warmup" \
   --seconds "$seconds" --rounds "$rounds" "${descriptions[@]}"
