@@ -164,9 +164,21 @@ def old_image(release: Release) -> None:
     assert release.ready()["db-0"].container["image"] == OLD_IMAGE
 
 
+def rendered(release: Release) -> None:
+    """Upgrades with manifests from "helm template", which cannot look up the release."""
+    manifests = release.kubelet.work / "manifests.yaml"
+    for image, chart in (OLD_IMAGE, release.kubelet.images[OLD_IMAGE] / "conf/deploy/helm"), (IMAGE, CHART):
+        manifests.write_text(release.helm("template", chart, "--no-hooks", f"--set=image={image},replicas=1"))
+        release.kubectl("apply", f"--filename={manifests}")
+        wait_until(f"{image} is ready", lambda: any(
+            pod.container["image"] == image for pod in release.ready().values()), SECONDS)
+    assert release.cluster_name() == "Helenus"
+    release.kubectl("delete", f"--filename={manifests}")
+
+
 Scenario = Callable[[Release], None]
 ON_EXAMPLE: list[Scenario] = [values, bad_tag, bad_setting, lost_volume, larger_volumes, resize]
-ON_THEIR_OWN: list[Scenario] = [single_seed, one_zone, upgrade, old_image]
+ON_THEIR_OWN: list[Scenario] = [single_seed, one_zone, upgrade, old_image, rendered]
 
 
 def name_of(scenario: Scenario) -> str:
@@ -196,7 +208,7 @@ def main() -> None:
     if unknown := set(options.scenarios) - set(names):
         parser.error(f"unknown scenarios: {' '.join(unknown)}")
     images = {IMAGE: ROOT}
-    if {"upgrade", "old-image"} & set(options.scenarios):
+    if {"upgrade", "old-image", "rendered"} & set(options.scenarios):
         images[OLD_IMAGE] = Path(run(ROOT / "test/cluster/release.sh", "1.1").strip())
     with workspace(keep_on_failure=True) as (work, cleanup):
         api = ControlPlane(cleanup, work, options.control_plane)

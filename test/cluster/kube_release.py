@@ -52,7 +52,7 @@ class Release:
         return self.helm("upgrade", CHART, "--reuse-values", *options, succeeds=succeeds)
 
     def uninstall(self) -> None:
-        self.helm("uninstall")
+        self.helm("uninstall", "--ignore-not-found")
         self.kubectl("delete", "pods", "--all", "--force", "--wait=false")
 
     def nodes(self) -> dict[str, Pod]:

@@ -34,6 +34,11 @@ env:
   - name: HELENUS_MAY_FOUND_CLUSTER
     valueFrom:
       configMapKeyRef: {name: {{ .Release.Name }}, key: mayFoundCluster, optional: true}
+  {{- if not (or .Values.clusterName (.Values.settings).cluster_name) }}
+  - name: CASSANDRA_CLUSTER_NAME
+    valueFrom:
+      configMapKeyRef: {name: {{ .Release.Name }}, key: inheritedClusterName, optional: true}
+  {{- end }}
   - name: HELENUS_STDERR_LEVEL
     value: {{ .Values.logLevel | default "INFO" }}
   {{- with .Values.passwordSecret }}

@@ -14,6 +14,11 @@ record Pod(Json.Members json) {
         return json.object("metadata").object("labels").text("controller-revision-hash");
     }
 
+    /// Later charts put the settings into the pod.
+    boolean isOfChart11() {
+        return json.object("metadata").object("annotations").text("helenus/settings").isEmpty();
+    }
+
     boolean isTerminating() {
         return !json.object("metadata").text("deletionTimestamp").isEmpty();
     }

@@ -4,9 +4,11 @@ import io.helenus.engine.util.json.Json;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /// Replaces the outdated pods of a release, zone by zone and one at a time. The StatefulSet controller would update all
@@ -14,7 +16,7 @@ import java.util.TreeMap;
 final class Rollout {
     private final HelmRelease release;
     private final Instant began;
-    private boolean hasForbiddenFounding;
+    private final Set<String> published = new HashSet<>();
 
     /// @param began when the upgrade was applied
     Rollout(HelmRelease release, Instant began) {
@@ -29,8 +31,12 @@ final class Rollout {
         // Pods first: availability that is read later cannot predate a pod's restart.
         Map<String, Pod> pods = new TreeMap<>();
         release.pods().forEach(pod -> pods.put(pod.name(), pod));
-        if (!hasForbiddenFounding && pods.values().stream().anyMatch(Pod::isReady)) {
-            forbidFounding();
+        if (pods.values().stream().anyMatch(Pod::isOfChart11)) {
+            // Under "helm template", the chart cannot look up which default the nodes have stored.
+            publish("inheritedClusterName", "Helenus");
+        }
+        if (pods.values().stream().anyMatch(Pod::isReady)) {
+            publish("mayFoundCluster", "false");
         }
         List<Json.Members> sets = release.list("statefulsets");
         if (sets.isEmpty() || !sets.stream().allMatch(Rollout::isObserved)) {
@@ -71,11 +77,13 @@ final class Rollout {
                 >= set.object("spec").whole("replicas");
     }
 
-    /// Records outside the volumes that the cluster exists. Containers read this key whenever they start.
-    private void forbidFounding() throws IOException, InterruptedException {
-        Json patch = Json.object().put("data", Json.object().put("mayFoundCluster", "false"));
-        var _ = release.api().send("PATCH", "configmaps/" + release.name(), patch);
-        hasForbiddenFounding = true;
+    /// Records a fact about the cluster outside its volumes. Containers read these keys whenever they start.
+    private void publish(String key, String value) throws IOException, InterruptedException {
+        if (!published.contains(key)) {
+            Json patch = Json.object().put("data", Json.object().put(key, value));
+            var _ = release.api().send("PATCH", "configmaps/" + release.name(), patch);
+            published.add(key);
+        }
     }
 
     /// The upgrade may be the fix for the pods that were unready before it. A pod that fails later keeps its revision
