@@ -480,12 +480,15 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
             ByteBuffer bytes = response.payload();
             byte[] array = new byte[bytes.remaining()];
             bytes.get(array);
+            int status = array.length == 0 ? -1 : array[array.length - 1];
             if (!hasStatus) {
                 receive(array, array.length, false);
-            } else if (array.length > 0) {
-                receive(array, array.length - 1, array[array.length - 1] == 1);
+            } else if (status == 0 || status == 1) {
+                receive(array, array.length - 1, status == 1);
             } else {
-                fail(index, new ReplicaFormatException("Read response has no status"));
+                failed(
+                        new ReplicaFormatException(
+                                "Read response has an invalid status: " + status));
             }
         }
 

@@ -65,6 +65,7 @@ final class QueueFaultsTest {
     @ParameterizedTest
     @ValueSource(ints = {MessagingVersion.V8, MessagingVersion.V9})
     void aJobThatAQuorumHasFoundDeletedDoesNotReturn(int versionOfOneNode, Script script) {
+        script.settings.put("hold_feature_level", "7"); // so that the older node can join
         script.version =
                 node ->
                         script.nodes().indexOf(node) == 1

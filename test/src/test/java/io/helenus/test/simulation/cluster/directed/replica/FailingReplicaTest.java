@@ -94,6 +94,7 @@ final class FailingReplicaTest {
     private static void startGarbling(Script script, int index) {
         script.start(3);
         script.insert(script.node(0), ALL, 1);
+        script.disableResponseHashes(); // one random byte can be a valid response
         Set<Verb> verbs = EnumSet.of(Verb.READ, Verb.READ_DIGEST, Verb.PAXOS);
         script.faults.filter(frame -> {
             if (frame.from().equals(script.node(index).host)

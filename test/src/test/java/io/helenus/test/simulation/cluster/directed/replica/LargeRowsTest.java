@@ -223,6 +223,7 @@ final class LargeRowsTest {
         limitMessages(script);
         start(script, WIDE);
         fillCells(0);
+        script.disableResponseHashes();
 
         Response.Failure failure = script.failure(writer, ALL, "SELECT * FROM wide WHERE k = 1");
 
