@@ -29,6 +29,18 @@ final class IncarnationTest {
                 .toList();
     }
 
+    /// By table. While hints wait for a node, a query would read another replica.
+    private static List<Long> storedPartitions(Helenus node) {
+        return node.storage().tables().stream()
+                .filter(table -> table.name().keyspace().equals("ks"))
+                .map(table ->
+                        table.memtablePartitions()
+                                + table.sstables().stream()
+                                        .mapToLong(file -> file.reader().metadata().partitions())
+                                        .sum())
+                .toList();
+    }
+
     @Tag("ci")
     @Test
     void aNodeThatWasDownServesNothingOfEarlierIncarnations() throws IOException {
@@ -60,14 +72,10 @@ final class IncarnationTest {
                                     "INSERT INTO ks.dropped (k) VALUES (3)"));
 
             Helenus returned = cluster.nodes().get(ABSENT);
-            assertThat(keys(returned, "truncated")).isEmpty();
-            assertThat(keys(returned, "dropped")).isEmpty();
+            assertThat(storedPartitions(returned)).containsExactly(0L, 0L);
             EmbeddedCluster.request(first, "/v1/hints/resume", "{}");
-            cluster.await(
-                    "hints are replayed",
-                    _ ->
-                            keys(returned, "dropped").contains(3)
-                                    && keys(returned, "truncated").contains(3));
+            cluster.await("hints are replayed", _ -> !storedPartitions(returned).contains(0L));
+            assertThat(storedPartitions(returned)).containsExactly(1L, 1L);
             assertThat(keys(returned, "dropped")).containsExactly(3);
             assertThat(keys(returned, "truncated WHERE v = 7")).containsExactly(3);
         }
