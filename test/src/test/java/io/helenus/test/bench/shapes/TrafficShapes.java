@@ -33,7 +33,7 @@ final class TrafficShapes {
 
     static List<Shape> of(Server server) {
         Table points = Table.empty("points", POINTS);
-        Table orders = Table.empty("orders", " (id uuid PRIMARY KEY, body text)");
+        Table orders = Table.empty("events", " (id uuid PRIMARY KEY, body text)");
         Table history = new Table("history", POINTS, part -> load(server, part));
         return List.of(
                 new Shape(
@@ -47,7 +47,7 @@ final class TrafficShapes {
                         0,
                         (_, n) ->
                                 server.bind(
-                                        "INSERT INTO shapes.orders (id, body) VALUES (?,?)",
+                                        "INSERT INTO shapes.events (id, body) VALUES (?,?)",
                                         UUID.randomUUID(),
                                         order(n))),
                 // Concurrent reads differ, because Helenus would run identical ones once.
