@@ -1,8 +1,9 @@
 package io.helenus.engine.replication.replica.protocol;
 
-import io.helenus.gossip.ring.Murmur3Token;
 import io.helenus.sstable.model.ByteWriter;
 import java.nio.ByteBuffer;
+import java.util.zip.CRC32;
+import java.util.zip.CRC32C;
 
 /// Lets a replica omit a response that the coordinator already has from another replica.
 /// Every `READ` request of internode version 9 ends with a condition:
@@ -42,7 +43,12 @@ public record ReadCondition(Kind kind, long value) {
     /// Of a whole response, with its trailers. It need not be cryptographic: a collision only makes one read miss a
     /// difference, and to construct one takes the permission to write those rows.
     public static long hash(byte[] response, int length) {
-        return Murmur3Token.of(response, 0, length);
+        // Their polynomials are coprime, so the two form a 64-bit CRC, and both run in hardware.
+        CRC32 high = new CRC32();
+        CRC32C low = new CRC32C();
+        high.update(response, 0, length);
+        low.update(response, 0, length);
+        return high.getValue() << Integer.SIZE | low.getValue();
     }
 
     public boolean wantsStatus() {
