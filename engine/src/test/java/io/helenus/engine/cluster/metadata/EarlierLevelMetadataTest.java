@@ -74,7 +74,8 @@ final class EarlierLevelMetadataTest {
                 FeatureLevel.THREE,
                 FeatureLevel.FOUR,
                 FeatureLevel.FIVE,
-                FeatureLevel.SIX
+                FeatureLevel.SIX,
+                FeatureLevel.SEVEN
             })
     void itIsWrittenAsTheGoldenFile(int level) throws IOException {
         ClusterState state = snapshot(level);
@@ -127,7 +128,8 @@ final class EarlierLevelMetadataTest {
                 FeatureLevel.THREE,
                 FeatureLevel.FOUR,
                 FeatureLevel.FIVE,
-                FeatureLevel.SIX
+                FeatureLevel.SIX,
+                FeatureLevel.SEVEN
             })
     void aNodeStartsFromTheGoldenFile(int level) throws IOException {
         Path node = Files.createDirectory(directory.resolve("1"));
