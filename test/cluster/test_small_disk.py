@@ -68,7 +68,10 @@ def volume(work: Path) -> Iterator[Volume]:
 
 def test_the_commit_log_fits_the_volume(volume: Volume) -> None:
     server = volume.start("-t", "tmpfs", "-o", "size=320m", "tmpfs")
-    volume.write(400)
+    # Fast writes can fill the volume between two checks of its space, without a rejection.
+    for _ in range(20):
+        volume.write(20)
+        assert volume.free() > 100
     assert "Rejecting writes" not in server.output.read_text()
 
 
