@@ -17,7 +17,8 @@ const TIMEOUTS = ['read_request_timeout', 'write_request_timeout', 'range_reques
 const { all, localQuorum } = cassandra.types.consistencies;
 
 export class Cluster {
-  data = mkdtempSync(join(tmpdir(), 'helenus-console-'));
+  #home = mkdtempSync(join(tmpdir(), 'helenus-console-'));
+  data = join(this.#home, 'cluster');
   superuser = { username: 'cassandra', password: '' };
   /** @type {cassandra.Client | undefined} */
   #client;
@@ -31,7 +32,8 @@ export class Cluster {
 
   /** Runs `helenus cluster`. @param {string} command @param {...string} options */
   command(command, ...options) {
-    return promisify(execFile)(HELENUS, ['cluster', command, '--data', this.data, ...options]);
+    const env = { ...process.env, HOME: this.#home }; // where the command remembers its directory
+    return promisify(execFile)(HELENUS, ['cluster', command, '--data', this.data, ...options], { env });
   }
 
   /** The first two nodes are in `east`, the third is in `west`. @param {string[]} settings as KEY=VALUE */
@@ -108,7 +110,7 @@ export class Cluster {
   async stop() {
     await this.#client?.shutdown();
     await this.command('stop');
-    rmSync(this.data, { recursive: true });
+    rmSync(this.#home, { recursive: true });
   }
 }
 
