@@ -139,8 +139,10 @@ class SqlTest {
         assertThat(node.sql("SELECT count(*), min(v) FROM m WHERE v > '1.1' AND v < '1.4'"))
                 .containsExactly("29,1.11");
         assertThat(node.sql("SELECT count(*) FROM m WHERE v = '1.104'")).containsExactly("0");
-        assertThat(node.sql("SELECT min(v)::VARCHAR FROM m WHERE v > '1.104'::DOUBLE"))
-                .containsExactly("1.11");
+        for (String cast : List.of("'1.104'::DOUBLE", "CAST('1.104' AS DECIMAL(9, 3))")) {
+            assertThat(node.sql("SELECT min(v)::VARCHAR FROM m WHERE v > " + cast))
+                    .containsExactly("1.11");
+        }
         assertThat(node.sql("SELECT approx_quantile(v, 0.4) FROM m")).containsExactly("1");
         assertThat(node.warnings).singleElement().asString().contains("whole numbers");
     }
