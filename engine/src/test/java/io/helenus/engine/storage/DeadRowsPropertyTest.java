@@ -35,7 +35,7 @@ final class DeadRowsPropertyTest {
     private long clock;
 
     /// A reversed merge shows a column deletion that its row's deletion shadows, until a flush drops it and so changes the
-    /// digest. A try therefore has either such deletions or reversed reads.
+    /// digest. Only the rows of such reads are compared.
     private boolean shadowsColumnDeletions;
 
     @Property(tries = 100, seed = "1", shrinking = ShrinkingMode.OFF)
@@ -43,7 +43,7 @@ final class DeadRowsPropertyTest {
         random = new Random(seed);
         table = new OneTable(random, TableSettings.defaults());
         table.node.start();
-        shadowsColumnDeletions = random.nextInt(3) == 0;
+        shadowsColumnDeletions = random.nextBoolean();
         int stride = List.of(1, ROWS - 1, 7).get(random.nextInt(3));
         int kinds = 1 + random.nextInt(4);
         for (int i = 0; i < 2 * ROWS; i++) {
@@ -69,7 +69,7 @@ final class DeadRowsPropertyTest {
                         purgeable,
                         RowReader.ALL,
                         1 + random.nextInt(30));
-        return new Query(from, to, !shadowsColumnDeletions && random.nextInt(4) > 0, rules);
+        return new Query(from, to, random.nextBoolean(), rules);
     }
 
     /// The older view reads last, when the cache describes a later state.
@@ -83,7 +83,11 @@ final class DeadRowsPropertyTest {
                 Result cached = read(view, query, true);
                 assertThat(cached.rows()).isEqualTo(read(view, query, false).rows());
                 view.restrictTo(view.sstables()); // has no cached spans
-                assertThat(read(view, query, true)).isEqualTo(cached);
+                Result uncached = read(view, query, true);
+                assertThat(uncached.rows()).isEqualTo(cached.rows());
+                if (!(query.reversed && shadowsColumnDeletions)) {
+                    assertThat(uncached.digests()).isEqualTo(cached.digests());
+                }
             }
             assertThat(read(older, query, true).rows()).isEqualTo(before);
         }
