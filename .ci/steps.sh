@@ -1,7 +1,9 @@
 # shellcheck shell=bash
 # The steps of .ci/run and their order. A step runs in the root of the checkout, and has the empty directory $work.
 
-last_release=54ac41bde
+# A commit that has passed all-checks. The step checks takes longer with each file that differs from it, so move it on
+# after a run of all-checks. After a change of a checker or its flags, run all-checks.
+checked_commit=3dce64bbd
 
 all_stages() {
   stage quickstart 'prerequisites lint site'
@@ -94,10 +96,10 @@ step_caches() {
   tools/bin/helenus version
 }
 
-step checks 1800 'NullAway; formatting and Error Prone for the files that differ from the last release'
+step checks 1800 'NullAway; formatting and Error Prone for the files that differ from the last checked commit'
 step_checks() {
-  CI=true in_spare_time test/run.sh --check "$last_release"
-  in_spare_time test/run.sh --null-check "$last_release"
+  CI=true in_spare_time test/run.sh --check "$checked_commit"
+  in_spare_time test/run.sh --null-check "$checked_commit"
 }
 [ -z "${all?}" ] || unset 'steps[-1]' # all-checks includes it
 
