@@ -20,6 +20,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -160,6 +161,7 @@ class SharedPlansTest {
     }
 
     @Test
+    @Tag("ci")
     void respondsAsWithoutSharing() {
         Random random = new Random(1);
         for (int i = 0; i < Integer.getInteger("helenus.statements", 2_000); i++) {

@@ -19,12 +19,14 @@ import java.util.Random;
 import java.util.Set;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 
 /// Random writes, deletions and expirations, and compactions of all kinds in random steps between them:
 /// what a client sees is at each moment what it would see if nothing had ever been dropped.
 ///
 /// Time goes in epochs of one second. Writes of an epoch come in any order, with timestamps of that
 /// epoch; deletions are purged from the next one on.
+@Tag("ci")
 class CompactionPropertyTest {
     private static final int PARTITIONS = 5;
     private static final int COLUMNS = 3;

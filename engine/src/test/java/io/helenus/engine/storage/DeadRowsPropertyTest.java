@@ -19,8 +19,10 @@ import java.util.Random;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
+import net.jqwik.api.Tag;
 
 /// Reads of a partition in which most rows are dead, while writes and flushes invalidate what earlier reads have cached.
+@Tag("ci")
 final class DeadRowsPropertyTest {
     private static final int ROWS = 1_500;
     private static final int TIME = 1_000;

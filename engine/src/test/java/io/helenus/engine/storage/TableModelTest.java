@@ -6,6 +6,7 @@ import io.helenus.testing.Effort;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Random histories of a table, with flushes, compactions by all strategies and restarts in between,
@@ -20,6 +21,7 @@ class TableModelTest {
     private final int[] fates = new int[ModelTable.Fate.values().length];
 
     @Test
+    @Tag("ci")
     void answersAreThoseOfTheModel() throws IOException {
         Long given = Long.getLong("helenus.model.seed");
         if (given != null) {

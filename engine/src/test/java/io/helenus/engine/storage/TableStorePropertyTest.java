@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Random;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import org.jspecify.annotations.Nullable;
 
 /// Random mutations, flushes, restarts, compactions and truncations; every read must answer what
@@ -36,6 +37,7 @@ class TableStorePropertyTest {
     }
 
     @Property(tries = 60, seed = "1")
+    @Tag("ci")
     void readsAnswerLikeTheNaiveTableWhenMemoryIsTiny(@ForAll long seed) throws IOException {
         new Run(seed, 20_000).run(400);
     }

@@ -26,6 +26,7 @@ final class MetadataSimulationTest {
     }
 
     @Test
+    @Tag("ci")
     void allAgreeAfterEveryScenario() {
         if (ONE_SEED != null) {
             printTrace(ONE_SEED);

@@ -25,6 +25,7 @@ import java.util.stream.Stream;
 import org.antlr.v4.runtime.CharStreams;
 import org.antlr.v4.runtime.CommonTokenStream;
 import org.antlr.v4.runtime.atn.PredictionMode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Any text gives a statement or a validation error, with bounded recursion and in linear time.
@@ -44,6 +45,7 @@ final class PartiqlFuzzTest {
                             .split(" ", -1));
 
     @Test
+    @Tag("ci")
     void mutatedStatementsAreTranslatedOrRejected() {
         long seed = Effort.seed("helenus.partiql.seed");
         Random random = new Random(seed);
