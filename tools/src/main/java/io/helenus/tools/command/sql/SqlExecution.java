@@ -36,7 +36,8 @@ final class SqlExecution {
     /// A literal that is cast to a number keeps its own places.
     private static final Pattern QUOTED_NUMBER =
             Pattern.compile(
-                    "(?i)'\\s*([-+]?\\d*\\.?\\d+(?:e[-+]?\\d{1,3})?)\\s*'(?!\\s*(?:::|AS\\s)\\s*(?:DOUBLE|FLOAT|REAL|DECIMAL|NUMERIC))");
+                    "(?i)['$]\\s*([-+]?\\d*\\.?\\d+(?:e[-+]?\\d{1,3})?)\\s*(?:'|\\$\\w*\\$)"
+                            + "(?!\\s*(?:::|AS\\s)\\s*(?:DOUBLE|FLOAT[48]?|REAL|DECIMAL|NUMERIC)\\b)");
 
     /// DuckDB 1.5 binds these to their integer variants if the input is a decimal.
     private static final Pattern ROUNDS_DECIMALS =

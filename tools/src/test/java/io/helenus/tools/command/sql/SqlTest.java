@@ -138,7 +138,13 @@ class SqlTest {
         assertThat(node.sql("SELECT min(if(k = 0, 0.005, v)) FROM m")).containsExactly("0.005");
         assertThat(node.sql("SELECT count(*), min(v) FROM m WHERE v > '1.1' AND v < '1.4'"))
                 .containsExactly("29,1.11");
-        assertThat(node.sql("SELECT count(*) FROM m WHERE v = '1.104'")).containsExactly("0");
+        for (String rest :
+                List.of(
+                        "WHERE v = '1.104'",
+                        "WHERE v = $$1.104$$",
+                        ", (SELECT '1.104' AS real_price) WHERE v = real_price")) {
+            assertThat(node.sql("SELECT count(*) FROM m " + rest)).as(rest).containsExactly("0");
+        }
         for (String cast : List.of("'1.104'::DOUBLE", "CAST('1.104' AS DECIMAL(9, 3))")) {
             assertThat(node.sql("SELECT min(v)::VARCHAR FROM m WHERE v > " + cast))
                     .containsExactly("1.11");
