@@ -31,7 +31,10 @@ public sealed interface StoreLocation {
         } else if (text.startsWith("s3://")) {
             return Bucket.of(text.substring("s3://".length()));
         }
-        throw invalid("it has neither scheme");
+        throw invalid(
+                text.startsWith("/")
+                        ? "a directory needs file:// before its path"
+                        : "it has neither scheme");
     }
 
     private static IllegalArgumentException invalid(String reason) {

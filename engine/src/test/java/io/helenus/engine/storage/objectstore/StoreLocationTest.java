@@ -40,7 +40,8 @@ final class StoreLocationTest {
 
     @ParameterizedTest
     @CsvSource({
-        "/mnt/backups, neither scheme",
+        "/mnt/backups, needs file://",
+        "gs://backups, neither scheme",
         "file://backups, must be absolute",
         "s3://id:secret@bucket, credentials belong in",
         "s3://b, 3 to 255",
