@@ -15,6 +15,7 @@ import io.helenus.tools.lib.records.Inputs;
 import io.helenus.tools.lib.records.LineSkippingReader;
 import io.helenus.tools.lib.records.LocatedRows;
 import io.helenus.tools.lib.records.OptionNames;
+import io.helenus.tools.lib.records.PaddedRows;
 import io.helenus.tools.lib.records.RawRow;
 import io.helenus.tools.lib.records.Rows;
 import io.helenus.tools.lib.records.SheetReader;
@@ -268,8 +269,12 @@ final class InputFiles {
                                 options.fieldCharsMax(recordCharsMax, usage), recordCharsMax),
                         OptionNames.BULK);
         List<String> header = expected.hasHeader() ? header(name, file.header()) : List.of();
+        int fields =
+                header.isEmpty() || !options.columns().isEmpty()
+                        ? expected.fields()
+                        : header.size();
         return new Input(
-                new LocatedRows(name, file),
+                new LocatedRows(name, options.padsRecords() ? new PaddedRows(file, fields) : file),
                 expected.fields() == 0 ? InputProfile.distinct(header) : header,
                 file,
                 sheet);

@@ -46,6 +46,7 @@ final class InputOptions {
                     "--escape-in-quotes",
                     "--max-field",
                     "--skip-spaces",
+                    "--pad-records",
                     "--header",
                     CsvOptions.NULL,
                     CsvOptions.ESCAPE_FORMULAS);
@@ -165,6 +166,12 @@ final class InputOptions {
     private int skippedLines;
 
     @Option(
+            names = "--pad-records",
+            description =
+                    "Read the missing last fields of a CSV record as null (default: the record is rejected).")
+    private boolean padsRecords;
+
+    @Option(
             names = "--header",
             negatable = true,
             description =
@@ -237,6 +244,10 @@ final class InputOptions {
 
     List<String> columns() {
         return List.copyOf(columns);
+    }
+
+    boolean padsRecords() {
+        return padsRecords;
     }
 
     FormOptions forms() {

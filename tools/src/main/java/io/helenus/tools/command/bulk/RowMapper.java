@@ -295,9 +295,7 @@ final class RowMapper implements ValueReader.Fields {
 
     private void mapFields(RawRow record) throws BadRowException {
         if (record.fieldCount() != plan.fieldCount()) {
-            throw new BadRowException(
-                    "it has %s fields instead of %s"
-                            .formatted(record.fieldCount(), plan.fieldCount()));
+            throw new BadRowException(record.wrongFieldCount(plan.fieldCount()));
         }
         if (options.rejectsHeader() && record.line() == 1 && isHeader(record)) {
             throw new BadRowException(

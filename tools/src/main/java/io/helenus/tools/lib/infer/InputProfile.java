@@ -132,10 +132,7 @@ public final class InputProfile {
                 header.add(record);
                 last = record;
             } else {
-                skip(
-                        record,
-                        "it has %s fields instead of %s"
-                                .formatted(record.fieldCount(), fields.length));
+                skip(record, record.wrongFieldCount(fields.length));
             }
         }
         header.value(fields, scalars)
@@ -326,6 +323,9 @@ public final class InputProfile {
         if (kept.isEmpty() || sample.records() == 0 && kept.getFirst().declaredType() == null) {
             throw new InferenceException(
                     "the input has no valid record to infer a table from" + firstProblem);
+        }
+        if (!firstProblem.isEmpty()) {
+            warnings.add("the types and the key are chosen without invalid records" + firstProblem);
         }
         List<String> names = names(kept);
         for (Map.Entry<String, String> type : options.types().entrySet()) {

@@ -100,6 +100,36 @@ public final class RawRow {
                 : this;
     }
 
+    RawRow paddedTo(int expectedFields) {
+        if (problem != null || fields.length >= expectedFields) {
+            return this;
+        }
+        String[] padded = Arrays.copyOf(fields, expectedFields);
+        Arrays.fill(padded, fields.length, expectedFields, nullMarker);
+        RawRow row =
+                new RawRow(
+                        file,
+                        line,
+                        text,
+                        padded,
+                        Arrays.copyOf(quoted, expectedFields),
+                        nullMarker,
+                        null);
+        row.isFromSheet = isFromSheet;
+        return row;
+    }
+
+    /// Why the bulk tool rejects it, if it has another number of fields.
+    public String wrongFieldCount(int expectedFields) {
+        return "it has %s fields instead of %s%s"
+                .formatted(
+                        fields.length,
+                        expectedFields,
+                        fields.length < expectedFields
+                                ? "; --pad-records reads missing last fields as null"
+                                : "");
+    }
+
     boolean hasTrailingField(int expectedFields) {
         return fields.length == expectedFields + 1
                 && fields[expectedFields].isBlank()

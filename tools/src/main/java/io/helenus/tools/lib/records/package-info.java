@@ -13,6 +13,7 @@
 /// | [FeatureRows]        | flattens GeoJSON features                                              |
 /// | [SheetReader]        | presents a sheet of an `.xlsx` workbook as CSV                         |
 /// | [ReplayedRows]       | lets the first records be inspected before they are read               |
+/// | [PaddedRows]         | appends null fields to short CSV records                               |
 /// | [LocatedRows]        | adds file and line to read errors                                      |
 ///
 /// A GeoJSON feature gives its properties, its `id`, and its `geometry` as JSON text. In a workbook, cells formatted as

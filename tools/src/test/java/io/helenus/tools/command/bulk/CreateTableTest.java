@@ -226,6 +226,38 @@ class CreateTableTest {
         assertThat(ddl(file("a.csv", "id\n1\n 1\n"))).contains("KEY ((id), row_number)");
     }
 
+    @Test
+    void shortRecordsArePaddedOnRequest() throws IOException {
+        String records = "1,1.1,Buzz\n2,7,Wheezy,2013-05-04\n3\n";
+        String file = file("a.csv", "id,version,name,released\n" + records);
+        create(1, file, "--key=id");
+        assertThat(node.err())
+                .contains("without invalid records", "3 fields instead of 4; --pad-records");
+
+        create(0, file, "--key=id", "--pad-records");
+        String select = "SELECT JSON version, name, released FROM %s WHERE id IN (1, 3, 4)";
+        List<String> rows = node.rows(select.formatted(table()));
+        assertThat(rows).hasSize(2);
+        assertThat(rows.get(0)).contains("1.1", "Buzz", "\"released\": null");
+        assertThat(rows.get(1)).contains("\"version\": null", "\"name\": null");
+
+        add(file("b.csv", "4,Bo\n"), "--columns=id,name,released", "--null=-", "--pad-records");
+        assertThat(node.rows(select.formatted(table())).get(2))
+                .contains("Bo", "\"released\": null");
+    }
+
+    @Test
+    void paddingAcceptsNeitherSurplusFieldsNorAMissingKey() throws IOException {
+        create(1, file("a.csv", "v,id\na,1\nb\nc,3,x\nd,4\n"), "--key=v", "--pad-records");
+        assertThat(node.err()).contains("3 fields instead of 2").doesNotContain("--pad-records");
+        create(0, file("a.csv", "v,id\na,1\n"), "--key=id");
+        String[] command = {"import", "--host", node.host(), "--table", table(), "--pad-records"};
+        String rejects = "--rejects=" + directory.resolve("rejected");
+        String input = "--input=" + file("b.csv", "v,id\nb,2\nc\n");
+        assertThat(node.run(BulkToolFixture.with(command, rejects, input))).isEqualTo(1);
+        assertThat(node.rows("SELECT v FROM " + table())).hasSize(2);
+    }
+
     private void add(String... inputs) {
         String[] common = {"import", "--host", node.host(), "--table", table(), "--input"};
         assertThat(node.run(BulkToolFixture.with(common, inputs)))
