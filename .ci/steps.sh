@@ -10,15 +10,16 @@ all_stages() {
   ! grep -qE '^(quickstart|prerequisites) .*FAILED' "${work:?}/results" || exit 1
   stage stored-shapes # alone, like start, because other processes inflate even CPU times
   stage tests
-  stage 'all-checks caches' releases
+  stage 'all-checks caches'
   # One lane has the steps that need the packages or listen on 127.0.0.1. The others have addresses of their own, and
   # start in the order of this file. Steps without deadlines use the CPU time in which those with real nodes wait.
   local exclusive='example manual nine-nodes packages old-cpu' name with_nodes=
   local computing='slow-simulation checks simulation slow-leaves large-simulation sweep fresh-simulation whole-sweep injected-bugs'
+  local early='releases upgrade-1.1' # in the order of this file, the upgrade would run alone at the end
   for name in "${steps[@]:?}"; do
-    [[ " $exclusive $computing start " == *" $name "* ]] || with_nodes+=" $name"
+    [[ " $exclusive $early $computing start " == *" $name "* ]] || with_nodes+=" $name"
   done
-  stage "$exclusive $with_nodes $computing" "$with_nodes $computing" "$computing"
+  stage "$exclusive $with_nodes $computing" "$early $with_nodes $computing" "$computing"
   stage start
 }
 
