@@ -269,10 +269,7 @@ final class InputFiles {
                                 options.fieldCharsMax(recordCharsMax, usage), recordCharsMax),
                         OptionNames.BULK);
         List<String> header = expected.hasHeader() ? header(name, file.header()) : List.of();
-        int fields =
-                header.isEmpty() || !options.columns().isEmpty()
-                        ? expected.fields()
-                        : header.size();
+        int fields = (options.columns().isEmpty() ? header : options.columns()).size();
         return new Input(
                 new LocatedRows(name, options.padsRecords() ? new PaddedRows(file, fields) : file),
                 expected.fields() == 0 ? InputProfile.distinct(header) : header,

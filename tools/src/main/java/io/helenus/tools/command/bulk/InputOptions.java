@@ -283,6 +283,7 @@ final class InputOptions {
                         "--escape",
                         "--escape-in-quotes",
                         "--skip-spaces",
+                        "--pad-records",
                         "--charset",
                         "--comment")) {
             if (isGiven(option)) {
@@ -359,6 +360,11 @@ final class InputOptions {
                                 "%s applies to CSV, but the input is %s"
                                         .formatted(option, format().title()));
                     });
+        }
+        // Short records show neither the number of fields nor the delimiter, and padding would hide
+        // a wrong guess.
+        if (padsRecords && !hasHeader() && (columns.isEmpty() || !isGiven(CsvOptions.DELIMITER))) {
+            throw usage.wrong("without a header, --pad-records needs --columns and --delimiter");
         }
         csv.requireOther("--quote", dialect.quote(), usage);
         csv.requireOther("--escape", dialect.escape(), usage);

@@ -6,9 +6,8 @@ import org.jspecify.annotations.Nullable;
 /// Appends null fields to CSV records that have too few. One thread.
 public final class PaddedRows implements Rows {
     private final Rows rows;
-    private int fields;
+    private final int fields;
 
-    /// @param fields 0 for as many as the first record has
     public PaddedRows(Rows rows, int fields) {
         this.rows = rows;
         this.fields = fields;
@@ -17,13 +16,7 @@ public final class PaddedRows implements Rows {
     @Override
     public @Nullable RawRow next() throws IOException {
         RawRow row = rows.next();
-        if (row == null) {
-            return null;
-        }
-        if (fields == 0) {
-            fields = row.fieldCount();
-        }
-        return row.paddedTo(fields);
+        return row == null ? null : row.paddedTo(fields);
     }
 
     @Override

@@ -88,35 +88,19 @@ public final class RawRow {
 
     /// The same without its last field, if that is empty and one too many.
     RawRow withoutTrailingField(int expectedFields) {
-        return hasTrailingField(expectedFields)
-                ? new RawRow(
-                        file,
-                        line,
-                        text,
-                        Arrays.copyOf(fields, expectedFields),
-                        quoted,
-                        nullMarker,
-                        problem)
-                : this;
+        return hasTrailingField(expectedFields) ? resized(expectedFields) : this;
     }
 
     RawRow paddedTo(int expectedFields) {
-        if (problem != null || fields.length >= expectedFields) {
-            return this;
-        }
-        String[] padded = Arrays.copyOf(fields, expectedFields);
-        Arrays.fill(padded, fields.length, expectedFields, nullMarker);
-        RawRow row =
-                new RawRow(
-                        file,
-                        line,
-                        text,
-                        padded,
-                        Arrays.copyOf(quoted, expectedFields),
-                        nullMarker,
-                        null);
-        row.isFromSheet = isFromSheet;
-        return row;
+        return problem == null && fields.length < expectedFields ? resized(expectedFields) : this;
+    }
+
+    /// New fields are null.
+    private RawRow resized(int count) {
+        String[] others = Arrays.copyOf(fields, count);
+        Arrays.fill(others, Math.min(fields.length, count), count, nullMarker);
+        return new RawRow(
+                file, line, text, others, Arrays.copyOf(quoted, count), nullMarker, problem);
     }
 
     /// Why the bulk tool rejects it, if it has another number of fields.

@@ -241,9 +241,25 @@ class CreateTableTest {
         assertThat(rows.get(0)).contains("1.1", "Buzz", "\"released\": null");
         assertThat(rows.get(1)).contains("\"version\": null", "\"name\": null");
 
-        add(file("b.csv", "4,Bo\n"), "--columns=id,name,released", "--null=-", "--pad-records");
+        add(
+                file("b.csv", "4,Bo\n"),
+                "--columns=id,name,released",
+                "--delimiter=,",
+                "--null=-",
+                "--pad-records");
         assertThat(node.rows(select.formatted(table())).get(2))
                 .contains("Bo", "\"released\": null");
+    }
+
+    @Test
+    void paddingWithoutAHeaderGuessesNoLayout() throws IOException {
+        String file = file("a.csv", "x;1\ny;2\n");
+        create(2, file, "--pad-records", "--columns=a,b,c");
+        assertThat(node.err()).contains("needs --columns and --delimiter");
+        create(2, file, "--pad-records", "--no-header", "--delimiter=;");
+        assertThat(node.err()).contains("needs --columns and --delimiter");
+        assertThat(ddl(file, "--pad-records", "--columns=a,b,c", "--delimiter=;"))
+                .contains("b bigint");
     }
 
     @Test
