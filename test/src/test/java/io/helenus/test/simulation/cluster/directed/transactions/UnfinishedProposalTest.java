@@ -319,21 +319,23 @@ final class UnfinishedProposalTest {
         script.execute(first, ALL, "DELETE FROM kv WHERE k = 1 IF v = null");
         script.sleep(100 * MILLI);
         List<SimulatedNode> asked = new ArrayList<>();
-        try (var _ =
-                script.faults.drop(frame -> {
-                    if (!frame.isRequest(Verb.PAXOS)) {
-                        return false;
-                    }
-                    script.nodes().stream()
-                            .filter(node -> node.host.equals(frame.to()))
-                            .forEach(asked::add);
-                    return asked.size() > 1;
-                })) {
+        try (var _ = script.faults.failEarlyCommits();
+                var _ =
+                        script.faults.drop(frame -> {
+                            if (!frame.isRequest(Verb.PAXOS)) {
+                                return false;
+                            }
+                            script.nodes().stream()
+                                    .filter(node -> node.host.equals(frame.to()))
+                                    .forEach(asked::add);
+                            return asked.size() > 1;
+                        })) {
             var _ = script.send(first, QUORUM, CREATE, 1);
             script.sleep(100 * MILLI);
             first.kill();
             asked.getFirst().kill();
         }
+        assertThat(asked).as("the prepare and the lost proposal").hasSizeGreaterThan(1);
         script.startAll();
         decommission(script, asked.getFirst());
         if (restarts) {
