@@ -74,8 +74,9 @@
 /// failed write is unknown, the node stops participating and logs the reason.
 ///
 /// If a failed write left nothing, as on a full disk, a single promise or acceptance is dropped as if never requested, and
-/// any other record is retried. Proposals that need this node's vote fail at once, as unavailable if no other node has seen
-/// them. The other members may decide without this node; it reports their decisions as unknown until it can write them.
+/// any other record or required rewrite is retried. Proposals that need this node's vote fail at once, as unavailable if no
+/// other node has seen them. The other members may decide without this node; it reports their decisions as unknown until it
+/// can write them.
 ///
 /// # Messages
 ///

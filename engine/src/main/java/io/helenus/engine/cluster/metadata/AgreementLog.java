@@ -28,6 +28,12 @@ import org.slf4j.LoggerFactory;
 final class AgreementLog {
     private static final Logger LOG = LoggerFactory.getLogger(MetadataService.class);
 
+    /// The content of a new file, which precedes the unwritten records.
+    ///
+    /// @param isOptional whether the present file has all that the new one would
+    private record Replacement(
+            List<MetadataRecord> content, int featureLevel, boolean isOptional) {}
+
     private final MetadataLog log;
     private final NodeIdentity identity;
     private final Agreement agreement;
@@ -35,6 +41,8 @@ final class AgreementLog {
     private final Runnable retryLater;
     private final Consumer<String> onNewKeyspace;
     private final List<ByteBuffer> unwritten = new ArrayList<>();
+    private @Nullable Replacement replacement;
+    private boolean awaitsFirstState;
     private long first; // sequence
     private long last; // sequence, 0 if everything is durable
     private boolean writesAgain;
@@ -96,9 +104,10 @@ final class AgreementLog {
         last = sequence;
     }
 
+    /// Makes the next [#write] replace the file.
+    ///
     /// @param done the latest state whose consequences are all carried out
-    /// @return why what is on disk is not known, or null if it is
-    @Nullable String rewrite(
+    void rewrite(
             long sequence,
             List<AgreementRecord> records,
             @Nullable ClusterState done,
@@ -110,26 +119,18 @@ final class AgreementLog {
             content.addFirst(
                     new AgreementRecord.Snapshot(ByteBuffer.wrap(ClusterCodec.encode(done))));
         }
-        // Nothing is in it that is not in the file there is: then that may stay in use.
-        boolean isNews = durableEpoch != agreement.epoch() || last != 0;
         List<ByteBuffer> bytes =
                 content.stream().map(each -> ByteBuffer.wrap(each.toBytes())).toList();
-        reportNewKeyspaces();
-        try {
-            log.rewrite(
-                    List.of(
-                            new MetadataRecord.Identity(identity),
-                            new MetadataRecord.Agreed(bytes)),
-                    agreement.featureLevel());
-            unwritten.clear(); // the snapshot includes them
-        } catch (IOException e) {
-            LOG.error("{} could not be rewritten", log.describe(), e);
-            if (isNews || !log.isWhole()) {
-                return String.valueOf(e.getMessage());
-            }
-        }
+        replacement =
+                new Replacement(
+                        List.of(
+                                new MetadataRecord.Identity(identity),
+                                new MetadataRecord.Agreed(bytes)),
+                        agreement.featureLevel(),
+                        durableEpoch == agreement.epoch() && last == 0);
+        awaitsFirstState = durableEpoch == 0;
+        unwritten.clear(); // the snapshot includes them
         note(sequence);
-        return null;
     }
 
     /// Writes and fsyncs the pending records.
@@ -139,6 +140,7 @@ final class AgreementLog {
         }
         reportNewKeyspaces();
         try {
+            replaceFile();
             if (!unwritten.isEmpty()) {
                 log.append(new MetadataRecord.Agreed(unwritten));
             }
@@ -150,9 +152,27 @@ final class AgreementLog {
         return agreement.onForced(durable, nanoTime.getAsLong());
     }
 
+    private void replaceFile() throws IOException {
+        if (replacement == null) {
+            return;
+        }
+        try {
+            log.rewrite(replacement.content(), replacement.featureLevel());
+        } catch (IOException e) {
+            if (!replacement.isOptional() || !log.isWhole()) {
+                throw e;
+            }
+            // A disk without room for a snapshot may still have room for records.
+            LOG.error("{} could not be rewritten", log.describe(), e);
+        }
+        replacement = null;
+    }
+
     private List<AgreementEffect> notWritten(IOException failure) {
         String why = String.valueOf(failure.getMessage());
-        if (!log.isWhole()) {
+        // A first start fails with the cause instead of a timeout.
+        if (!log.isWhole() || awaitsFirstState) {
+            LOG.error("{} could not be written", log.describe(), failure);
             forget();
             return agreement.onDiskFailure(why, nanoTime.getAsLong());
         }
@@ -176,6 +196,8 @@ final class AgreementLog {
     }
 
     private void forget() {
+        replacement = null;
+        awaitsFirstState = false;
         unwritten.clear();
         first = 0;
         last = 0;

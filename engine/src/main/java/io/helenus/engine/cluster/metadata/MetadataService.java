@@ -518,17 +518,14 @@ public final class MetadataService implements ClusterMetadata {
 
     /// @return what is to be done next
     private List<AgreementEffect> perform(List<AgreementEffect> effects) {
-        String broken = null;
         for (AgreementEffect effect : effects) {
             switch (effect) {
                 case AgreementEffect.Send(Endpoint to, AgreementMessage message) ->
                         send(to, message);
                 case AgreementEffect.Append(long sequence, AgreementRecord record) ->
                         log.add(sequence, record);
-                case AgreementEffect.Rewrite(long sequence, List<AgreementRecord> records) -> {
-                    String failure = log.rewrite(sequence, records, settled, durableEpoch);
-                    broken = broken == null ? failure : broken;
-                }
+                case AgreementEffect.Rewrite(long sequence, List<AgreementRecord> records) ->
+                        log.rewrite(sequence, records, settled, durableEpoch);
                 case AgreementEffect.Applied(ClusterState before, ClusterState after, _) -> {
                     durableEpoch = after.epoch();
                     pendingSchemaChanges.committed(before, after);
@@ -543,9 +540,6 @@ public final class MetadataService implements ClusterMetadata {
                 case AgreementEffect.Recovered() -> toApplier(onRecovered);
                 case AgreementEffect.Warned(_, String text) -> LOG.warn("{}", text);
             }
-        }
-        if (broken != null) {
-            return agreement.onDiskFailure(broken, now());
         }
         return log.write();
     }

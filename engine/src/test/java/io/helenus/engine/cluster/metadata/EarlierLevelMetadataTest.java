@@ -106,7 +106,7 @@ final class EarlierLevelMetadataTest {
                                     new BackgroundTasks((_, _) -> {}, () -> 0),
                                     _ -> {}),
                             () -> {});
-            assertThat(records.rewrite(1, first, null, 0)).isNull();
+            records.rewrite(1, first, null, 0);
             for (String cql : AFTER_SNAPSHOT) {
                 LogEntry entry =
                         ClusterFixture.entry(

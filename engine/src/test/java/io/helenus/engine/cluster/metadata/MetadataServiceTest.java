@@ -5,6 +5,7 @@ import static io.helenus.engine.cluster.ClusterFixture.endpoint;
 import static io.helenus.engine.cluster.ClusterFixture.host;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.helenus.engine.cluster.ClusterFixture;
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.agreement.AgreementSettings;
 import io.helenus.engine.cluster.agreement.Outcome;
@@ -27,6 +28,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -282,6 +284,48 @@ final class MetadataServiceTest {
         cluster.run(5 * SECOND);
         assertThat(three.service.epoch()).isEqualTo(one.service.epoch());
         assertThat(three.service.halted()).isNull();
+    }
+
+    /// The second snapshot supersedes the first, and a decided entry follows it.
+    @Test
+    void snapshotsFromOthersAreWrittenWhenThereIsRoomAgain() throws IOException {
+        cluster = new ServiceCluster(directory, ServiceCluster.snapshotsOnly());
+        Member one = cluster.create();
+        var _ = cluster.join(2);
+        Member three = cluster.join(3);
+        long before = three.service.epoch();
+        three.disk.full = true;
+        for (String cql : List.of(CREATE, "CREATE TABLE ks.a (k int PRIMARY KEY)")) {
+            cluster.cutOff.add(three.endpoint);
+            var _ = cluster.await(one.service.propose(ddl(cql)));
+            cluster.cutOff.clear();
+            cluster.run(30 * SECOND);
+        }
+        var _ = cluster.await(one.service.propose(ddl("DROP TABLE ks.a")));
+        cluster.run(5 * SECOND);
+        assertThat(three.service.epoch()).isEqualTo(before);
+
+        three.disk.full = false;
+        cluster.run(5 * SECOND);
+
+        assertThat(three.service.halted()).isNull();
+        assertThat(three.service.epoch()).isEqualTo(before + 3);
+        cluster.stop(three);
+        assertThat(cluster.add(3).service.state().hash()).isEqualTo(one.service.state().hash());
+    }
+
+    @Test
+    void aFirstStartOnAFullDiskFailsWithTheCause() throws IOException {
+        Member one = cluster.add(1);
+        one.disk.full = true;
+
+        var created = one.service.create(ClusterFixture.first(), 10 * SECOND);
+        cluster.run(SECOND);
+
+        assertThat(created)
+                .failsWithin(Duration.ZERO)
+                .withThrowableThat()
+                .withMessageContaining("No space left on device");
     }
 
     @Test
