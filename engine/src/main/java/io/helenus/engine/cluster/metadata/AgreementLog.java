@@ -170,7 +170,7 @@ final class AgreementLog {
 
     private List<AgreementEffect> notWritten(IOException failure) {
         String why = String.valueOf(failure.getMessage());
-        // A first start fails with the cause instead of a timeout.
+        // Without a state the node is still starting, and a new cluster reports the cause at once.
         if (!log.isWhole() || awaitsFirstState) {
             LOG.error("{} could not be written", log.describe(), failure);
             forget();

@@ -41,7 +41,9 @@ public interface MetadataFiles {
             file.force();
             return file;
         } catch (IOException | RuntimeException e) {
-            try (file) {
+            // On a full disk, the partial file would keep the last free blocks.
+            try (Closeable _ = () -> delete(name + ".tmp");
+                    file) {
                 throw e;
             }
         }

@@ -304,6 +304,7 @@ final class MetadataServiceTest {
         var _ = cluster.await(one.service.propose(ddl("DROP TABLE ks.a")));
         cluster.run(5 * SECOND);
         assertThat(three.service.epoch()).isEqualTo(before);
+        assertThat(directory.resolve("3/metadata.log.tmp")).doesNotExist();
 
         three.disk.full = false;
         cluster.run(5 * SECOND);
