@@ -10,7 +10,7 @@
   <version>1.3.0</version>
   <packaging>pom</packaging>
   <name>Helenus: BOM</name>
-  <description>The versions of Helenus's artifacts, and of the Netty that they need.</description>
+  <description>The versions of Helenus's artifacts, and of the Netty and zstd-jni that they are built with.</description>
 
   <licenses>
     <license>
@@ -75,6 +75,12 @@
         <groupId>io.helenus</groupId>
         <artifactId>helenus-kafka-connect</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <!-- Kafka and Parquet ask for older releases, which work, but do not export the C functions for the fastest reads. -->
+        <groupId>com.github.luben</groupId>
+        <artifactId>zstd-jni</artifactId>
+        <version>1.5.7-29</version>
       </dependency>
       <dependency>
         <!-- Cassandra's Java driver asks for 4.1 and works with 4.2; the engine needs 4.2. -->

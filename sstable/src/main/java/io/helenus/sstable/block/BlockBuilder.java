@@ -56,6 +56,23 @@ public final class BlockBuilder implements ColumnDecoder.Sink {
         out.writeBytes(value, valueOffset, valueLength);
     }
 
+    /// Finishes an empty block with a single item, whose value it does not copy. The result is valid until [#clear], and
+    /// for as long as the value is unchanged.
+    public RawBlock only(
+            int code,
+            byte[] key,
+            int keyOffset,
+            int keyLength,
+            byte[] value,
+            int valueOffset,
+            int valueLength) {
+        addKey(code, 0, key, keyOffset, keyLength, valueLength);
+        int gapAt = out.length();
+        out.setLength(gapAt + valueLength);
+        ByteWriter block = finish();
+        return new RawBlock(block.array(), block.length(), gapAt, value, valueOffset, valueLength);
+    }
+
     private void addKey(
             int code, int shared, byte[] key, int keyOffset, int keyLength, int valueLength) {
         int kept = shared;

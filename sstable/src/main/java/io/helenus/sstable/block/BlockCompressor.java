@@ -66,16 +66,16 @@ public final class BlockCompressor implements AutoCloseable {
     }
 
     /// Whether the next data block is to be stored without a call of [#compress].
-    public boolean skips(byte[] raw, int rawLength) {
+    public boolean skips(RawBlock raw) {
         if (skipsLeft == 0) {
             return false;
         }
         skipsLeft--;
         sampled.clear();
         // An odd stride does not stay at one byte of fixed-width numbers.
-        int stride = rawLength / SAMPLE_BYTES | 1;
-        for (int i = 0; i < SAMPLE_BYTES && i * stride < rawLength; i++) {
-            sampled.set(raw[i * stride] & 0xff);
+        int stride = raw.length() / SAMPLE_BYTES | 1;
+        for (int i = 0; i < SAMPLE_BYTES && i * stride < raw.length(); i++) {
+            sampled.set(raw.at(i * stride) & 0xff);
         }
         return sampled.cardinality() >= RANDOM_DISTINCT_MIN;
     }

@@ -41,8 +41,7 @@ public final class PooledBlockDecoder {
 
     private DictionaryContext dictionaryContext() {
         if (dictionaryContext == null) {
-            ZstdLibrary.require();
-            dictionaryContext = new DictionaryContext();
+            dictionaryContext = DictionaryContext.create();
         }
         return dictionaryContext;
     }

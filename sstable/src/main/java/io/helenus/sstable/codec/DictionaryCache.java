@@ -38,14 +38,14 @@ public final class DictionaryCache {
 
     /// A reference-counted native dictionary.
     final class Entry {
-        final long address;
+        final DictionaryContext.Loaded dictionary;
         private final int bytes;
 
         /// At first the cache and the thread that loaded it.
         private final AtomicInteger pins = new AtomicInteger(2);
 
         private Entry(byte[] content) {
-            address = DictionaryContext.createDictionary(content);
+            dictionary = DictionaryContext.load(content);
             bytes = content.length + TABLE_BYTES;
             allocatedBytes.addAndGet(bytes);
         }
@@ -56,7 +56,7 @@ public final class DictionaryCache {
 
         void unpin() {
             if (pins.decrementAndGet() == 0) {
-                DictionaryContext.freeDictionary(address);
+                dictionary.free();
                 allocatedBytes.addAndGet(-bytes);
             }
         }

@@ -111,7 +111,7 @@ public final class ZstdDictionary implements AutoCloseable {
         DictionaryCache.Entry entry = length == 0 ? null : slot.pin();
         try {
             return context.decompress(
-                    entry == null ? 0 : entry.address,
+                    entry == null ? null : entry.dictionary,
                     source,
                     sourceAt,
                     sourceLength,

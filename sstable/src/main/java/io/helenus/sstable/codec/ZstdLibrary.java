@@ -3,6 +3,7 @@ package io.helenus.sstable.codec;
 import com.github.luben.zstd.util.Native;
 import java.io.File;
 import java.io.IOException;
+import java.lang.foreign.SymbolLookup;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -14,6 +15,17 @@ import java.util.stream.Stream;
 public final class ZstdLibrary {
     /// System property: a directory to try after the temporary one. A server sets it to its data directory.
     public static final String DIRECTORY_PROPERTY = "helenus.native.directory";
+
+    /// What [DirectDictionaryContext] calls.
+    static final List<String> FUNCTIONS =
+            List.of(
+                    "ZSTD_createDCtx",
+                    "ZSTD_freeDCtx",
+                    "ZSTD_DCtx_setParameter",
+                    "ZSTD_DCtx_refDDict",
+                    "ZSTD_decompressDCtx",
+                    "ZSTD_freeDDict",
+                    "zstd_java_createDDict");
 
     private static volatile boolean isLoaded;
 
@@ -73,6 +85,21 @@ public final class ZstdLibrary {
                 return false;
             }
         }
+    }
+
+    /// Whether the library's C functions can be called. Most releases hide them, and those of another class loader are not
+    /// visible.
+    ///
+    /// @throws IllegalStateException if it cannot be loaded now
+    static boolean exportsFunctions() {
+        require();
+        return Exports.HAS_ALL;
+    }
+
+    private static final class Exports {
+        static final boolean HAS_ALL =
+                FUNCTIONS.stream()
+                        .allMatch(name -> SymbolLookup.loaderLookup().find(name).isPresent());
     }
 
     private static List<String> directories() {

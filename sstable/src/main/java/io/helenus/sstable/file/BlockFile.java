@@ -67,6 +67,12 @@ public interface BlockFile extends Closeable {
     /// Appends all that remains in the buffer.
     void write(ByteBuffer source) throws IOException;
 
+    /// As [#write], but the bytes need not enter the page cache. The file's size, and the buffer's address and length,
+    /// are multiples of [io.helenus.sstable.os.DirectIo#ALIGNMENT].
+    default void writeUncached(ByteBuffer source) throws IOException {
+        write(source);
+    }
+
     long size() throws IOException;
 
     /// Returns when everything written is on stable storage, the file's length included.

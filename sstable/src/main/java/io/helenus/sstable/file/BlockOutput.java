@@ -4,6 +4,7 @@ import io.helenus.sstable.block.BlockCompressor;
 import io.helenus.sstable.block.BlockFormat;
 import io.helenus.sstable.block.Compression;
 import io.helenus.sstable.block.DictionaryEncoder;
+import io.helenus.sstable.block.RawBlock;
 import io.helenus.sstable.codec.Checksums;
 import io.helenus.sstable.codec.ZstdDictionary;
 import io.helenus.sstable.columnar.BlockLayout;
@@ -11,7 +12,6 @@ import io.helenus.sstable.columnar.LayoutChooser;
 import io.helenus.sstable.file.SSTableVersion.Feature;
 import io.helenus.sstable.model.ByteWriter;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.zip.CRC32C;
@@ -20,23 +20,16 @@ import org.jspecify.annotations.Nullable;
 /// Compresses, checksums and writes blocks sequentially, through one buffer, with the header before the first one.
 /// Does not own the file. Not thread-safe.
 final class BlockOutput implements AutoCloseable {
-    private static final int BUFFER_BYTES = 128 << 10;
-
-    /// Between fsyncs. They empty the disk's own cache, so that no fsync of the commit log has much to wait for.
-    private static final int FORCED_EACH_BYTES = 32 << 20;
-
     /// Uncompressed bytes between two yields: up to a millisecond of a flush or compaction.
     private static final int YIELD_BYTES = 128 << 10;
 
     /// A block that shrinks so much in columns is not tried with LZ4.
     private static final int OBVIOUS_RATIO = 12;
 
-    private final BlockFile file;
     private final Compression compression;
     private final BlockCompressor compressor;
-    private final ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER_BYTES);
+    private final OutputBuffer buffer;
     private final CRC32C blockCrc = new CRC32C();
-    private final CRC32C fileCrc = new CRC32C();
     private final ByteWriter trailer = new ByteWriter();
 
     private @Nullable ZstdDictionary dictionary;
@@ -44,7 +37,6 @@ final class BlockOutput implements AutoCloseable {
     private BlockLayout importedLayout = BlockLayout.ROWS;
     private long position;
     private int lastLength;
-    private int unforcedBytes;
     private int bytesSinceYield;
 
     BlockOutput(BlockFile file, Compression compression) {
@@ -54,7 +46,7 @@ final class BlockOutput implements AutoCloseable {
     /// @param position where the next byte is thought to be in the file
     BlockOutput(BlockFile file, Compression compression, long position) {
         this.position = position;
-        this.file = file;
+        buffer = new OutputBuffer(file);
         this.compression = compression;
         compressor = new BlockCompressor(compression);
         chooser = new LayoutChooser(compression.layout());
@@ -143,14 +135,20 @@ final class BlockOutput implements AutoCloseable {
     ///
     /// @param encoder null if the file has no dictionary
     /// @return its offset
-    long writeData(byte[] raw, int length, @Nullable DictionaryEncoder encoder) throws IOException {
-        ByteWriter columns = chooser.triesNextBlock() ? tryColumns(raw, length) : null;
+    long writeData(RawBlock block, @Nullable DictionaryEncoder encoder) throws IOException {
+        int length = block.length();
+        ByteWriter columns = chooser.triesNextBlock() ? tryColumns(block.join(), length) : null;
         if (columns != null) {
             return write(columns.array(), columns.length(), length, BlockFormat.CODEC_COLUMNS);
         }
-        if (compressor.skips(raw, length)) {
-            return writeRaw(raw, length);
+        if (compressor.skips(block)) {
+            long offset = beginBlock();
+            writePayload(block.array(), 0, block.gapAt());
+            writePayload(block.value(), block.valueOffset(), block.valueLength());
+            writePayload(block.array(), block.gapEnd(), length - block.gapEnd());
+            return endBlock(offset, length, BlockFormat.CODEC_NONE);
         }
+        byte[] raw = block.join();
         if (encoder == null || !encoder.takes(length)) {
             return writeCompressed(raw, length);
         }
@@ -197,7 +195,7 @@ final class BlockOutput implements AutoCloseable {
 
     /// Checksum of the file's bytes, once all are written and flushed.
     int fileChecksum() {
-        return (int) fileCrc.getValue();
+        return buffer.checksum();
     }
 
     /// Writes a block, compressed if that saves enough.
@@ -232,21 +230,33 @@ final class BlockOutput implements AutoCloseable {
     ///
     /// @return its offset
     long write(byte[] payload, int from, int length, int rawLength, int codec) throws IOException {
+        long offset = beginBlock();
+        writePayload(payload, from, length);
+        return endBlock(offset, rawLength, codec);
+    }
+
+    private long beginBlock() throws IOException {
         if (position == 0) {
             writeBytes(header(version().number()).array(), SSTableFormat.HEADER_BYTES);
             writeDictionary();
         }
-        long offset = position;
-        trailer.clear().writeInt(rawLength).writeByte(codec);
         blockCrc.reset();
-        blockCrc.update(payload, from, length);
+        return position;
+    }
+
+    private void writePayload(byte[] bytes, int from, int length) throws IOException {
+        blockCrc.update(bytes, from, length);
+        writeBytes(bytes, from, length);
+    }
+
+    private long endBlock(long offset, int rawLength, int codec) throws IOException {
+        trailer.clear().writeInt(rawLength).writeByte(codec);
         // The offset is part of the checksum only: a block in the wrong place does not pass.
         trailer.writeLong(offset);
         blockCrc.update(trailer.array(), 0, trailer.length());
         trailer.setLength(Integer.BYTES + 1).writeInt((int) blockCrc.getValue());
-        writeBytes(payload, from, length);
         writeBytes(trailer.array(), trailer.length());
-        lastLength = length + SSTableFormat.BLOCK_TRAILER_BYTES;
+        lastLength = (int) (position - offset);
         yieldIfDue(rawLength);
         return offset;
     }
@@ -268,33 +278,21 @@ final class BlockOutput implements AutoCloseable {
     }
 
     private void writeBytes(byte[] bytes, int from, int length) throws IOException {
-        int done = 0;
-        while (done < length) {
-            int part = Math.min(length - done, buffer.remaining());
-            buffer.put(bytes, from + done, part);
-            done += part;
-            if (!buffer.hasRemaining()) {
-                flush();
-            }
-        }
+        buffer.write(bytes, from, length);
         position += length;
     }
 
     void flush() throws IOException {
-        buffer.flip();
-        fileCrc.update(buffer);
-        buffer.rewind();
-        unforcedBytes += buffer.remaining();
-        file.write(buffer);
-        buffer.clear();
-        if (unforcedBytes >= FORCED_EACH_BYTES) {
-            file.force();
-            unforcedBytes = 0;
-        }
+        buffer.flush();
+    }
+
+    void bypassPageCacheForLargeBlocks() {
+        buffer.bypassPageCacheForLargeBlocks();
     }
 
     @Override
     public void close() {
+        buffer.close();
         compressor.close();
         if (dictionary != null) {
             dictionary.close();

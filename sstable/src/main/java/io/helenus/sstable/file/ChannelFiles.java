@@ -1,5 +1,6 @@
 package io.helenus.sstable.file;
 
+import io.helenus.sstable.os.DirectIo;
 import io.helenus.sstable.os.WriteBehind;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -13,6 +14,11 @@ import org.jspecify.annotations.Nullable;
 
 /// SSTables on a file system, through `FileChannel`. Stateless.
 public final class ChannelFiles implements SSTableFiles {
+    /// Long reads of large files come from compaction, repair, streaming, backups and scans. They would
+    /// push hot data out of the page cache.
+    static final int BULK_READ_BYTES_MIN = 32 << 10;
+
+    static final int BULK_FILE_BYTES_MIN = 16 << 20;
 
     @Override
     public BlockFile create(Path path) throws IOException {
@@ -49,12 +55,6 @@ public final class ChannelFiles implements SSTableFiles {
     private static final class ChannelFile implements BlockFile {
         private static final int REOPENS_MAX = 100;
 
-        /// Long reads of large files come from compaction, repair, streaming, backups and scans. They would
-        /// push hot data out of the page cache.
-        private static final int BULK_READ_BYTES_MIN = 32 << 10;
-
-        private static final int BULK_FILE_BYTES_MIN = 16 << 20;
-
         /// A smaller file is not worth a second descriptor, which a node with many tables may run out of: one blocking
         /// read puts it in the block cache.
         private static final int SMALL_FILE_BYTES = 16 << 10;
@@ -65,6 +65,8 @@ public final class ChannelFiles implements SSTableFiles {
         private volatile boolean closed;
         private boolean sparesPageCache;
         private @Nullable WriteBehind behind;
+        private @Nullable FileChannel direct;
+        private boolean hasTriedDirect;
         private volatile boolean readsUncached = true;
 
         /// Of a file that is read. Nobody reads it when it is closed: whoever reads has it pinned.
@@ -138,7 +140,25 @@ public final class ChannelFiles implements SSTableFiles {
 
         @Override
         public void write(ByteBuffer source) throws IOException {
+            append(source, source.remaining());
+        }
+
+        @Override
+        public void writeUncached(ByteBuffer source) throws IOException {
             int bytes = source.remaining();
+            if (!hasTriedDirect) {
+                hasTriedDirect = true;
+                direct = DirectIo.open(path, StandardOpenOption.WRITE);
+            }
+            if (direct != null) {
+                long position = channel.position();
+                channel.position(position + direct.write(source, position));
+            }
+            append(source, bytes); // the rest of a short write may not be aligned
+        }
+
+        /// @param bytes by which the file will have grown, with those that were written directly
+        private void append(ByteBuffer source, int bytes) throws IOException {
             while (source.hasRemaining()) {
                 channel.write(source);
             }
@@ -183,7 +203,9 @@ public final class ChannelFiles implements SSTableFiles {
                     PageCache.close(descriptor);
                 }
             }
-            channel.close();
+            try (FileChannel _ = direct) {
+                channel.close();
+            }
         }
     }
 }

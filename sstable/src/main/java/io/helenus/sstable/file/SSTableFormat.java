@@ -1,6 +1,7 @@
 package io.helenus.sstable.file;
 
 import io.helenus.sstable.block.BlockFormat;
+import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.zip.CRC32C;
 
@@ -68,5 +69,15 @@ final class SSTableFormat {
         crc.update(footer, 0, FOOTER_CRC_AT);
         crc.update(footer, FOOTER_VERSION_AT, FOOTER_BYTES - FOOTER_VERSION_AT);
         return (int) crc.getValue();
+    }
+
+    /// A copy of the schema header of a new file.
+    static byte[] checkedSchema(Path path, byte[] header) {
+        if (header.length > SCHEMA_BYTES_MAX) {
+            throw new IllegalArgumentException(
+                    "%s: schema header is %s bytes, limit is %s"
+                            .formatted(path, header.length, SCHEMA_BYTES_MAX));
+        }
+        return header.clone();
     }
 }

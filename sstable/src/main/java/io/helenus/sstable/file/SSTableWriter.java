@@ -1,10 +1,10 @@
 package io.helenus.sstable.file;
 
 import io.helenus.sstable.block.BlockBuilder;
-import io.helenus.sstable.block.BlockCompressor;
 import io.helenus.sstable.block.BlockFormat;
 import io.helenus.sstable.block.BlockIterator;
 import io.helenus.sstable.block.DictionaryEncoder;
+import io.helenus.sstable.block.RawBlock;
 import io.helenus.sstable.codec.BloomFilter;
 import io.helenus.sstable.codec.DictionaryCache;
 import io.helenus.sstable.codec.ZstdDictionary;
@@ -23,12 +23,6 @@ import org.jspecify.annotations.Nullable;
 /// Takes ownership of the file and closes it. After any exception, only [#abort] may be called. The caller is
 /// responsible for deleting the file, or for publishing a finished one.
 public final class SSTableWriter implements AutoCloseable {
-    private static final int SMALL_BLOCK_BYTES_MIN = 4 << 10;
-    private static final int SMALL_BLOCK_PARTITIONS_MIN = 4;
-
-    /// After so many small blocks, one of full size shows whether the data has changed.
-    private static final int SMALL_BLOCKS_PER_PROBE = 256;
-
     /// How much larger an index page may get, so that smaller blocks do not multiply the root, which stays in memory.
     private static final int PAGE_GROWTH_MAX = 4;
 
@@ -60,10 +54,7 @@ public final class SSTableWriter implements AutoCloseable {
     private long deletionTimestamp = RowCursor.NO_DELETION;
     private int deletionTime;
 
-    /// Partitions that begin in the block being filled.
-    private int blockPartitions;
-
-    private int smallBlocksLeft;
+    private final SmallBlocks smallBlocks = new SmallBlocks();
 
     private long rawBytes;
     private long blocks;
@@ -84,7 +75,7 @@ public final class SSTableWriter implements AutoCloseable {
             throws IOException {
         this.file = file;
         this.options = options;
-        this.schemaHeader = checked(schemaHeader);
+        this.schemaHeader = SSTableFormat.checkedSchema(file.path(), schemaHeader);
         out = new BlockOutput(file, options.compression());
         block = new BlockBuilder(options.restartInterval());
         index = new IndexWriter(out, options);
@@ -96,18 +87,15 @@ public final class SSTableWriter implements AutoCloseable {
         }
     }
 
-    private byte[] checked(byte[] header) {
-        if (header.length > SSTableFormat.SCHEMA_BYTES_MAX) {
-            throw new IllegalArgumentException(
-                    "%s: schema header is %s bytes, limit is %s"
-                            .formatted(file.path(), header.length, SSTableFormat.SCHEMA_BYTES_MAX));
-        }
-        return header.clone();
-    }
-
     /// Replaces the schema header, which is written at the end.
     public void describeAs(byte[] header) {
-        schemaHeader = checked(header);
+        schemaHeader = SSTableFormat.checkedSchema(file.path(), header);
+    }
+
+    /// Writes the large blocks of a large file by direct I/O, which saves copying them to newly allocated pages. Their
+    /// first read then goes to the disk. Small blocks, and the beginning of the file, stay in the page cache.
+    public void bypassPageCacheForLargeBlocks() {
+        out.bypassPageCacheForLargeBlocks();
     }
 
     /// Appends an entry; its key must be greater than all before.
@@ -264,7 +252,7 @@ public final class SSTableWriter implements AutoCloseable {
         statistics = new StatisticsCollector();
         lastLength = 0;
         index.forgetPartitions();
-        blockPartitions = 0;
+        smallBlocks.forgetPartitions();
         deletionTimestamp = RowCursor.NO_DELETION;
         deletionTime = 0;
         ZstdDictionary dictionary = sampled.train(isWholeFile, options.blockBytes());
@@ -289,7 +277,7 @@ public final class SSTableWriter implements AutoCloseable {
             items.reset(RowCursor.NO_DELETION, 0);
             if (encoder != null) {
                 importItems(items);
-                indexBlock(out.writeData(raw, raw.length, encoder), raw.length);
+                indexBlock(out.writeData(new RawBlock(raw, raw.length), encoder), raw.length);
                 continue;
             }
             while (items.next()) {
@@ -365,9 +353,11 @@ public final class SSTableWriter implements AutoCloseable {
 
     /// Ends the current block, and frees the buffers that a large entry has grown.
     public void releaseBuffers() throws IOException {
-        if (sampler == null && !block.isEmpty()) {
+        if (sampler == null && !isEmpty()) {
             begin();
-            flushBlock();
+            if (!block.isEmpty()) {
+                flushBlock();
+            }
             block = new BlockBuilder(options.restartInterval());
             out.releaseBuffers();
             isBlockEndedEarly = true;
@@ -513,8 +503,14 @@ public final class SSTableWriter implements AutoCloseable {
         if (beginsPartition || index.hasNoPartition()) {
             index.addPartition(BloomFilter.hash(key, keyOffset));
         }
-        blockPartitions += beginsPartition ? 1 : 0;
-        block.add(code, shared, key, keyOffset, keyLength, value, valueOffset, valueLength);
+        smallBlocks.addItem(beginsPartition);
+        if (fillsBlock(keyLength, valueLength)) {
+            writeBlock(
+                    block.only(code, key, keyOffset, keyLength, value, valueOffset, valueLength));
+            isBlockEndedEarly = true;
+        } else {
+            block.add(code, shared, key, keyOffset, keyLength, value, valueOffset, valueLength);
+        }
         if (lastKey.length < keyLength) {
             lastKey = Arrays.copyOf(lastKey, Math.max(keyLength, 2 * lastKey.length));
         }
@@ -565,26 +561,28 @@ public final class SSTableWriter implements AutoCloseable {
         if (sampler != null) {
             sampler.addSample(raw);
             block.clear();
-            return;
+        } else {
+            writeBlock(new RawBlock(raw.array(), raw.length()));
         }
-        indexBlock(out.writeData(raw.array(), raw.length(), encoder), raw.length());
-        if (smallBlocksLeft > 0) {
-            smallBlocksLeft--;
-        } else if (blockPartitions >= SMALL_BLOCK_PARTITIONS_MIN
-                && BlockCompressor.isHardlySmaller(out.lastLength(), raw.length())) {
-            smallBlocksLeft = SMALL_BLOCKS_PER_PROBE;
-        }
-        blockPartitions = 0;
+    }
+
+    private void writeBlock(RawBlock raw) throws IOException {
+        indexBlock(out.writeData(raw, encoder), raw.length());
+        smallBlocks.written(out.lastLength(), raw.length());
         block.clear();
     }
 
-    /// A read that misses the cache reads, checks and decompresses a whole block. Large blocks pay for that by compressing
-    /// better or by holding the rows of a slice; small partitions that hardly compress get neither benefit.
     private int blockBytesMax() {
-        int full = blockBytes;
-        return smallBlocksLeft == 0
-                ? out.blockBytes(full)
-                : Math.max(full / 4, Math.min(full, SMALL_BLOCK_BYTES_MIN));
+        return smallBlocks.isNextSmall()
+                ? SmallBlocks.bytes(blockBytes)
+                : out.blockBytes(blockBytes);
+    }
+
+    /// Whether the block would hold only this value, whatever item follows.
+    private boolean fillsBlock(int keyLength, int valueLength) {
+        return block.isEmpty()
+                && sampler == null
+                && valueLength > Math.max(blockBytesMax(), IndexWriter.bytesMinBefore(keyLength));
     }
 
     /// Adds the block that was written last to the index.

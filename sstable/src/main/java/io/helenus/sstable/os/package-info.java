@@ -7,6 +7,7 @@
 /// |---|---|
 /// | `LibC` | links functions of the C library; opens and closes descriptors |
 /// | `WriteBehind` | bounds the dirty pages of a file that is being written |
+/// | `DirectIo` | opens a file for writes that bypass the page cache |
 /// | `GradualDeletion` | frees the blocks of a large file in steps |
 @NullMarked
 package io.helenus.sstable.os;

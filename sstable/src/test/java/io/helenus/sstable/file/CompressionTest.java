@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 import io.helenus.sstable.block.BlockCompressor;
 import io.helenus.sstable.block.BlockDecompressor;
 import io.helenus.sstable.block.Compression;
+import io.helenus.sstable.block.RawBlock;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
@@ -69,15 +70,15 @@ class CompressionTest {
             int attempts = 0;
             for (int i = 0; i < 100; i++) {
                 random.nextBytes(noise);
-                if (!compressor.skips(noise, noise.length)) {
+                if (!compressor.skips(new RawBlock(noise, noise.length))) {
                     attempts++;
                     assertThat(compressor.compress(noise, noise.length)).isNegative();
                 }
             }
             assertThat(attempts).isBetween(7, 10);
-            assertThat(compressor.skips(text, text.length)).isFalse();
+            assertThat(compressor.skips(new RawBlock(text, text.length))).isFalse();
             assertThat(compressor.compress(text, text.length)).isPositive();
-            assertThat(compressor.skips(noise, noise.length)).isFalse();
+            assertThat(compressor.skips(new RawBlock(noise, noise.length))).isFalse();
         }
     }
 

@@ -52,6 +52,9 @@ final class BomTest {
         assertThat(texts(bom, MANAGED + "[artifactId='netty-bom']/version"))
                 .isEqualTo(texts(root, "/project/properties/netty.version"))
                 .hasSize(1);
+        assertThat(texts(bom, MANAGED + "[artifactId='zstd-jni']/version"))
+                .isEqualTo(texts(root, "/project/properties/zstd.version"))
+                .hasSize(1);
     }
 
     @Test
