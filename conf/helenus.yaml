@@ -47,10 +47,11 @@
 # not compete with flushes.
 # commitlog_directory: ~/.helenus/data/commitlog
 
-# When a write is acknowledged. periodic: immediately; the log is fsynced every commitlog_sync_period, so
-# a process crash loses nothing and a power loss at most that period. group: after an fsync shared by the
-# writes of one commitlog_sync_group_window. batch: after an immediate fsync.
-# commitlog_sync: periodic
+# When a write is acknowledged. batch: once it is on disk; all writes that arrive during one sync share the
+# next. group: likewise, but syncs are commitlog_sync_group_window apart, for volumes with few IOPS.
+# periodic: immediately; the log is synced every commitlog_sync_period, so a process crash loses nothing,
+# and a power loss the acknowledged writes of at most that period.
+# commitlog_sync: batch
 # commitlog_sync_period: 10s
 # commitlog_sync_group_window: 1ms
 
@@ -61,9 +62,10 @@
 # their segments. Default: an eighth of its volume, from two segments to 8GiB.
 # commitlog_total_space: 8GiB
 
-# How segments are written. mapped: Chronicle Bytes. memory_segment: java.lang.foreign, which needs no
-# JVM flags and replaces mapped on systems other than Linux. channel: plain file writes. A write error of a
-# mapping can crash the node; channel always applies commit_failure_policy.
+# How records reach the disk. mapped: through a Chronicle Bytes buffer and direct I/O. memory_segment: the
+# same with java.lang.foreign, which needs no JVM flags. channel: by plain writes and fsync. With
+# commitlog_sync periodic, the first two map the segment instead, and a write error of that mapping can
+# crash the node; mapped then needs Linux, and is replaced by memory_segment elsewhere.
 # commitlog_access: mapped
 
 # Start even if the commit log is missing, corrupt before its last synced byte, or partly of a newer
@@ -88,7 +90,7 @@
 # disk_failure_policy: stop
 
 # The reaction to a commit log write error. stop: stop serving clients. stop_commit: reject all writes but
-# serve reads. die: exit the process. ignore: fail only durable writes.
+# serve reads. die: exit the process. ignore: fail writes that use the log, and serve reads.
 # commit_failure_policy: stop
 
 # Writes are rejected while the data or commit log disk has less free space than this, and resume when
@@ -276,8 +278,8 @@
 # Where hints are stored. Default: "hints" in the data directory. min_free_space_per_drive also applies to this disk.
 # hints_directory: ~/.helenus/data/hints
 
-# How often hint files are fsynced. A power loss can lose the hints of this period. A process crash loses
-# none that were written to their file.
+# How often hint files are fsynced. A power loss can lose the hints of this period, except those that a
+# write's acknowledgement depends on, as at ANY. A process crash loses none that were written to their file.
 # hints_flush_period: 10s
 
 # The size of one hint file, and of all hints for one node (0 is unlimited).

@@ -1,12 +1,13 @@
 package io.helenus.commitlog;
 
+import io.helenus.commitlog.agent.LogAgent;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/// Performs [QueuedAppend]s in order of arrival. One queue is the write agent; the sync agent drains another. Any thread
-/// adds without blocking.
+/// Performs [QueuedAppend]s in order of arrival. This is the write agent. Any thread adds
+/// without blocking.
 ///
 /// [CommitLog#mayAppend] bounds the queue: it is false while the queue [#isFull].
 final class AppendQueue implements LogAgent {
@@ -20,6 +21,7 @@ final class AppendQueue implements LogAgent {
     private final CommitLog log;
     private final Preparer preparer;
     private final Queue<QueuedAppend> queue = new ConcurrentLinkedQueue<>();
+    private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
     private final AtomicLong weight = new AtomicLong();
     private volatile Runnable waker = () -> {};
     private volatile boolean awaitsSpace;
@@ -47,12 +49,27 @@ final class AppendQueue implements LogAgent {
         }
     }
 
+    /// There is at most one task for each record, whose writer stays charged for it.
+    void execute(Runnable task) {
+        tasks.add(task);
+        waker.run();
+        if (log.isClosed()) {
+            runTasks(); // the agent may have stopped
+        }
+    }
+
+    private void runTasks() {
+        for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
+            task.run();
+        }
+    }
+
     boolean isFull() {
         return weight.get() > WEIGHT_MAX;
     }
 
     /// Whether [#drain] would make progress.
-    boolean hasWork() {
+    private boolean hasWork() {
         return !awaitsSpace && (blocked != null || !queue.isEmpty());
     }
 
@@ -63,6 +80,7 @@ final class AppendQueue implements LogAgent {
 
     @Override
     public long doWork(long nowNanos) {
+        runTasks();
         if (hasWork()) {
             drain();
         }
@@ -76,17 +94,15 @@ final class AppendQueue implements LogAgent {
         return 0;
     }
 
-    /// Appends until the queue is empty or the prepared space is used up. It stops after a full queue's worth, so that
-    /// writers who keep it busy cannot keep the sync agent from syncing.
+    /// Appends until the queue is empty or the prepared space is used up.
     synchronized void drain() {
-        long left = WEIGHT_MAX;
-        while (left > 0 || log.isClosed()) {
+        while (true) {
+            runTasks();
             QueuedAppend next = blocked == null ? queue.poll() : blocked;
             if (next == null) {
                 return;
             }
             blocked = null;
-            left -= weightOf(next);
             if (!perform(next)) {
                 blocked = next;
                 awaitSpace((int) (next.record().recordBytes() - RecordBuffer.recordBytes(1, 0)));

@@ -1,5 +1,6 @@
 package io.helenus.commitlog;
 
+import io.helenus.commitlog.agent.LogAgent;
 import io.helenus.commitlog.files.LogSpace;
 import java.io.IOException;
 import java.util.Arrays;
@@ -16,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Any thread may call any method, except that [#replay] is for the thread that starts the node. [#append] holds a lock
 /// to reserve, copy and publish a record, but not to encrypt it. All earlier bytes of a segment are written whenever a position
-/// is returned. The copy can wait for the disk, and so can all methods that take the lock. These never wait:
-/// [#enqueue], [#enqueueForSync], [#requireAppendable], the `may` and `when` methods, and those that report state.
+/// is returned. Unless the log [#isBuffered], the copy can wait for the disk, and so can all methods that take the
+/// lock. These never wait: [#enqueue], [#requireAppendable], the `may` and `when` methods, and those that report state.
 public final class CommitLog implements AutoCloseable {
     /// What [#mayAppend()] asks for: enough for the mutations that one turn of a loop takes in.
     private static final int USUAL_ROOM_BYTES = 64 << 10;
@@ -31,9 +32,8 @@ public final class CommitLog implements AutoCloseable {
     private final Preparer preparer;
     private final ThreadLocal<RecordParts> scratch = ThreadLocal.withInitial(RecordParts::new);
     private final AppendQueue writer;
-    private final AppendQueue syncedAppends;
-    private final Lock lock = new ReentrantLock();
-    private final Condition tailMoved = lock.newCondition();
+    private final Lock lock;
+    private final Condition tailMoved;
     private final LogReader reader;
 
     // Guarded by the lock, and read by any thread.
@@ -54,12 +54,15 @@ public final class CommitLog implements AutoCloseable {
     private CommitLog(
             CommitLogOptions options,
             CommitLogEnvironment environment,
+            Lock lock,
             List<Segment> found,
             Preparer preparer,
             Segment first) {
         this.options = options;
         this.environment = environment;
+        this.lock = lock;
         this.preparer = preparer;
+        tailMoved = lock.newCondition();
         recordBytesMax = options.recordBytesMax();
         tagBytes = first.cipher == null ? 0 : RecordCipher.TAG_BYTES;
         reader = new LogReader(environment.files(), lock, found, preparer.listed);
@@ -68,8 +71,7 @@ public final class CommitLog implements AutoCloseable {
         active = first;
         tailPosition = new AtomicLong(LogPosition.of(first.id, first.tail));
         writer = new AppendQueue(this, preparer);
-        syncedAppends = new AppendQueue(this, preparer);
-        syncer = new Syncer(this, syncedAppends, options, environment, tailPosition.get());
+        syncer = new Syncer(this, preparer, options, environment, tailPosition.get());
         preparer.attach(this);
     }
 
@@ -85,10 +87,11 @@ public final class CommitLog implements AutoCloseable {
                 || options.firstSegmentKind().orFallback() == SegmentKind.MAPPED) {
             Segment.requireChronicleFlags();
         }
-        Preparer preparer = new Preparer(options, environment);
+        Lock lock = new ReentrantLock();
+        Preparer preparer = new Preparer(options, environment, lock);
         List<Segment> found = preparer.openDirectory();
         Segment first = preparer.createFirst();
-        return new CommitLog(options, environment, found, preparer, first);
+        return new CommitLog(options, environment, lock, found, preparer, first);
     }
 
     /// Performs the appends of [#enqueue].
@@ -117,7 +120,7 @@ public final class CommitLog implements AutoCloseable {
     /// Appends a record with one part. Allocates nothing, and does not keep the array.
     ///
     /// @return the position of the record
-    /// @throws CommitLogBusyException if nothing is prepared to take it: see [#whenMayAppend]
+    /// @throws CommitLogBusyException if no space is prepared for it, or the log buffer is full: see [#whenMayAppend]
     /// @throws CommitLogFullException if nothing can be prepared
     /// @throws RecordTooLargeException if it could never fit
     /// @throws CommitLogException if the log has failed or is closed
@@ -169,27 +172,23 @@ public final class CommitLog implements AutoCloseable {
         if (wakePreparer) {
             preparer.wake();
         }
-        if (switched) {
-            syncer.wake(); // a full segment is forced at once, and then unmapped
+        if (switched || syncer.isBufferDue()) {
+            syncer.wake(); // a full segment is synced at once, and then closed
         }
         return position;
     }
 
     /// Has the write agent append a record. The caller bounds the queue by heeding [#mayAppend].
     public void enqueue(QueuedAppend append) {
-        writer.add(checksummed(append));
-    }
-
-    /// The same for a record that will wait for [#whenDurable]. The sync agent appends it, which saves a thread switch.
-    public void enqueueForSync(QueuedAppend append) {
-        syncedAppends.add(checksummed(append));
-    }
-
-    private QueuedAppend checksummed(QueuedAppend append) {
         if (tagBytes == 0) {
-            append.record().precomputeChecksum(); // all event loops share the agents
+            append.record().precomputeChecksum(); // all event loops share the agent
         }
-        return append;
+        writer.add(append);
+    }
+
+    /// Runs a task on the write agent, for a [DurabilityCallback] whose work would delay the next sync.
+    public void offload(Runnable task) {
+        writer.execute(task);
     }
 
     /// Throws as [#append] would if a record of this size is too large, or the log has failed or is closed.
@@ -227,6 +226,7 @@ public final class CommitLog implements AutoCloseable {
             throw failed;
         }
         long position = LogPosition.of(segment.id, segment.tail);
+        assert position > position() : "positions only grow";
         // Volatile: a flush that reads an older position has set a flag that this writer must see.
         tailPosition.set(position);
         return position;
@@ -236,7 +236,7 @@ public final class CommitLog implements AutoCloseable {
     /// segment is too full.
     private @Nullable Segment roomFor(int recordBytes) {
         Segment current = active;
-        if (current == null) {
+        if (current == null || syncer.isBufferFull()) {
             return null;
         }
         if (current.reservedTo + recordBytes <= current.readyTo) {
@@ -269,7 +269,7 @@ public final class CommitLog implements AutoCloseable {
         }
         preparer.wake();
         CommitLogException unprepared = preparer.failure();
-        return unprepared == null
+        return unprepared == null || hasRoom(recordBytes)
                 ? new CommitLogBusyException(recordBytes)
                 : new CommitLogFullException(recordBytes, unprepared);
     }
@@ -283,18 +283,22 @@ public final class CommitLog implements AutoCloseable {
 
     /// The same for one record whose bytes are known.
     public boolean mayAppend(int bytes) {
-        boolean keepsUp = !writer.isFull() && !syncedAppends.isFull() && !syncer.lags();
+        boolean keepsUp = !writer.isFull() && !syncer.lags();
         return keepsUp ? isPrepared(bytes) : failure() != null || closed;
     }
 
     /// Whether an append would not be refused as busy.
     boolean isPrepared(int bytes) {
-        return failure() != null || closed || hasRoom(bytes);
+        return failure() != null || closed || (!syncer.isBufferFull() && hasRoom(bytes));
     }
 
     /// Runs the callback on the prepare agent's thread as soon as [#mayAppend(int)] is true.
     public void whenMayAppend(int bytes, Runnable callback) {
         preparer.whenMayAppend(bytes, callback);
+    }
+
+    boolean isBufferFull() {
+        return syncer.isBufferFull();
     }
 
     int recordBytes(int bytes) {
@@ -335,9 +339,9 @@ public final class CommitLog implements AutoCloseable {
         return syncer.isSyncing();
     }
 
-    /// Whether a write may be acknowledged only once its position is durable.
-    public boolean acknowledgesAfterForce() {
-        return options.syncMode() != SyncMode.PERIODIC;
+    /// See [CommitLogOptions#isBuffered].
+    public boolean isBuffered() {
+        return options.isBuffered();
     }
 
     /// Has the callback told when a position is durable, which makes a force happen soon in every
@@ -407,15 +411,16 @@ public final class CommitLog implements AutoCloseable {
     /// Reads the records after one position, up to and including another, while appends go on. Blocks.
     ///
     /// @param from a position that [#retainFrom] protects
-    /// @param to a position that [#position] has returned
+    /// @param to a position that [#position] has returned, and that is durable if the log [#isBuffered]
     /// @throws CorruptSegmentException if a record is damaged
     public void read(long from, long to, ReplayVisitor visitor) throws IOException {
+        assert to <= from || !isBuffered() || isDurable(to) : "later records are not in the file";
         reader.read(segments, from, to, visitor);
     }
 
     /// Reads all segments from before [#open], oldest first, and shows each record to the visitor. A
     /// segment stays until every table that the visitor retained in it is marked clean. Call it once;
-    /// appends may already go on. What a process has written and not forced when it ended is forced now:
+    /// appends may already go on. What a process had written and not marked as durable when it ended is rewritten and synced now:
     /// from here on it is read, so a loss of power must not take it back.
     ///
     /// @throws CorruptSegmentException if a segment is missing or its fsynced bytes are damaged, and the options say to stop
@@ -429,7 +434,7 @@ public final class CommitLog implements AutoCloseable {
     public CommitLogStats stats() {
         Segment next = spare;
         long totalBytes = liveBytes() + (next == null ? 0 : next.capacity);
-        return syncer.stats(totalBytes, segments.length, options.segmentBytes());
+        return syncer.stats(totalBytes, segments.length);
     }
 
     /// Forces what is there, tells who waits, and closes. Waits for a running force and must not be
@@ -440,7 +445,7 @@ public final class CommitLog implements AutoCloseable {
     public void close() {
         Segment last;
         Segment unused;
-        drainQueues();
+        writer.drain();
         lock.lock();
         try {
             if (closed) {
@@ -461,16 +466,11 @@ public final class CommitLog implements AutoCloseable {
             lock.unlock();
         }
         try {
-            drainQueues(); // fails what is left
+            writer.drain(); // fails what is left
             syncer.close();
         } finally {
             preparer.close(last, unused);
         }
-    }
-
-    private void drainQueues() {
-        writer.drain();
-        syncedAppends.drain();
     }
 
     // What follows is for the agents.
@@ -514,15 +514,6 @@ public final class CommitLog implements AutoCloseable {
 
     Segment[] segments() {
         return segments;
-    }
-
-    /// Wakes the prepare agent if that has something to do after a force.
-    ///
-    /// @param isSegmentComplete whether one is that can go
-    void forced(boolean isSegmentComplete) {
-        if (isSegmentComplete || preparer.isAwaited()) {
-            preparer.wake();
-        }
     }
 
     /// Offers a spare segment.

@@ -1,6 +1,6 @@
 package io.helenus.commitlog;
 
-/// No segment space has been prepared for this record yet. Nothing was appended; retry when [CommitLog#whenMayAppend]
+/// No segment space has been prepared for this record yet, or the log buffer is full. Nothing was appended; retry when [CommitLog#whenMayAppend]
 /// signals. Thrown on hot paths, so it has no stack trace.
 public final class CommitLogBusyException extends CommitLogException {
     CommitLogBusyException(int recordBytes) {

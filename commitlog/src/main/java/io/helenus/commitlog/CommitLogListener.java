@@ -12,9 +12,6 @@ public interface CommitLogListener {
     /// is prepared space and are refused after that; preparation is tried again every second.
     void onPrepareFailure(CommitLogException failure);
 
-    /// The archiver threw. The segment stays and is offered again.
-    void onArchiveFailure(Path segment, Exception failure);
-
     /// A segment that replay has read is no longer needed, but for records that nobody knew
     /// ([ReplayedRecord#keep]). It has got another name, under which it stays.
     default void onUnknownRecords(Path keptAs) {}

@@ -59,7 +59,7 @@ public record CommitLogOptions(
                 32 << 20,
                 SegmentKind.MAPPED,
                 SegmentKind.MEMORY_SEGMENT,
-                SyncMode.PERIODIC,
+                SyncMode.BATCH,
                 Duration.ofSeconds(10),
                 Duration.ofMillis(1),
                 8L << 30,
@@ -103,6 +103,12 @@ public record CommitLogOptions(
 
     public CommitLogOptions withStartAfter(long position) {
         return withLimits(totalBytesMax, pooledSegmentsMax, position);
+    }
+
+    /// Whether writes wait for their sync, which lets records collect in a log buffer. An append then never waits for the
+    /// disk, and its record survives `kill -9` only once it is durable.
+    public boolean isBuffered() {
+        return syncMode != SyncMode.PERIODIC;
     }
 
     /// Largest record, its own header included. Half a segment, so that switching to a new segment

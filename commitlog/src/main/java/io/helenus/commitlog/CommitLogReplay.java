@@ -2,7 +2,11 @@ package io.helenus.commitlog;
 
 import io.helenus.commitlog.files.LogFile;
 import io.helenus.commitlog.files.LogFiles;
+import io.helenus.commitlog.files.SegmentFormat;
+import io.helenus.commitlog.files.SegmentMark;
+import io.helenus.commitlog.files.UnsyncedRange;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -19,7 +23,7 @@ public final class CommitLogReplay {
 
     private final LogFiles files;
     private final ReplayOptions options;
-    private List<Path> unforced = List.of();
+    private List<UnsyncedRange> unmarked = List.of();
 
     public CommitLogReplay(LogFiles files, ReplayOptions options) {
         this.files = files;
@@ -30,6 +34,24 @@ public final class CommitLogReplay {
     public static boolean isSegment(Path file) {
         return SegmentName.matches(file, SegmentName.LOG)
                 || SegmentName.matches(file, SegmentName.RECYCLE);
+    }
+
+    /// Whether the last process has closed the log in a directory, or there was none. Only closing seals the newest segment.
+    public static boolean wasClosed(LogFiles files, Path directory) throws IOException {
+        Path newest =
+                files.list(directory).stream()
+                        .filter(file -> SegmentName.matches(file, SegmentName.LOG))
+                        .max(Comparator.comparingLong(SegmentName::segmentId))
+                        .orElse(null);
+        if (newest == null) {
+            return true;
+        }
+        ByteBuffer page = files.readStart(newest, SegmentFormat.RECORDS_AT);
+        SegmentMark mark =
+                page.limit() < SegmentFormat.RECORDS_AT
+                        ? null
+                        : SegmentMark.newest(SegmentName.segmentId(newest), page);
+        return mark != null && mark.sealed();
     }
 
     /// Whether a file is a segment that replay has put aside for the operator.
@@ -55,9 +77,9 @@ public final class CommitLogReplay {
         return run(segments, (_, record) -> visitor.visit(record));
     }
 
-    /// Segments of the last run with records of which nobody knows whether they are on disk.
-    List<Path> unforced() {
-        return unforced;
+    /// Those that the last run found.
+    List<UnsyncedRange> unmarked() {
+        return unmarked;
     }
 
     ReplayReport run(List<Path> segments, IndexedVisitor visitor) throws IOException {
@@ -80,7 +102,7 @@ public final class CommitLogReplay {
                 damages.add(e);
             }
         }
-        unforced = reader.unforced();
+        unmarked = reader.unmarked();
         return new ReplayReport(segments.size(), reader.records(), reader.recordBytes(), damages);
     }
 }

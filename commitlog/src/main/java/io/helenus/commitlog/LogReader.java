@@ -1,9 +1,9 @@
 package io.helenus.commitlog;
 
-import io.helenus.commitlog.files.LogFile;
 import io.helenus.commitlog.files.LogFiles;
 import io.helenus.commitlog.files.SegmentFormat;
 import io.helenus.commitlog.files.SegmentList;
+import io.helenus.commitlog.files.UnsyncedRange;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -89,10 +89,8 @@ final class LogReader {
         }
         CommitLogReplay replay = new CommitLogReplay(files, replayOptions);
         ReplayReport report = replay.run(paths, (index, record) -> retain(index, record, visitor));
-        for (Path segment : replay.unforced()) {
-            try (LogFile file = files.openForWrite(segment)) {
-                file.force();
-            }
+        for (UnsyncedRange tail : replay.unmarked()) {
+            tail.makeDurable(files);
         }
         listed.acceptLoss();
         replayed = true;

@@ -11,6 +11,9 @@ public abstract sealed class LogRecord permits RecordBuffer, RecordParts {
     /// Size in the log, all headers included.
     public abstract long recordBytes();
 
+    /// Forgets all parts.
+    public abstract void clear();
+
     abstract long tableIdHigh(int part);
 
     abstract long tableIdLow(int part);

@@ -9,7 +9,7 @@ public interface QueuedAppend {
     /// Runs before each attempt to append the record, and may append records that have to precede it.
     void beforeAppend();
 
-    /// The record survives the death of the process, but is not durable yet.
+    /// The record has a position, but is not durable yet.
     void onAppended(long position);
 
     /// The record was not appended, or only a part of it.

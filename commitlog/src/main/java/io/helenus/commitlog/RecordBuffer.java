@@ -28,6 +28,7 @@ public final class RecordBuffer extends LogRecord {
     private int checksummedTo = RECORD_HEADER_BYTES;
     private boolean hasSeveralTables;
 
+    @Override
     public void clear() {
         count = 0;
         end = RECORD_HEADER_BYTES;

@@ -34,11 +34,11 @@ public final class RecordParts extends LogRecord {
     }
 
     /// Forgets all parts, and the arrays with them.
-    public RecordParts clear() {
+    @Override
+    public void clear() {
         Arrays.fill(arrays, 0, count, NOTHING);
         count = 0;
         bytes = 0;
-        return this;
     }
 
     public RecordParts add(

@@ -1,12 +1,7 @@
 package io.helenus.commitlog;
 
 import io.helenus.commitlog.files.LogFile;
-import io.helenus.commitlog.files.LogSpace;
 import io.helenus.commitlog.files.SegmentFormat;
-import io.helenus.commitlog.files.SegmentMark;
-import io.helenus.commitlog.memory.ChannelMemory;
-import io.helenus.commitlog.memory.ChronicleMemory;
-import io.helenus.commitlog.memory.ForeignMemory;
 import io.helenus.commitlog.memory.SegmentMemory;
 import io.helenus.commitlog.memory.StagedRecord;
 import java.io.IOException;
@@ -15,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
 import org.jspecify.annotations.Nullable;
@@ -34,19 +30,12 @@ final class Segment {
     /// Larger records are encrypted in pieces under the lock, which needs no buffer of their size.
     private static final int STAGED_BYTES_MAX = 255 << 10;
 
-    /// What the archiver has done with a full segment.
-    enum Archive {
-        WAITING,
-        RUNNING,
-        FAILED,
-        DONE
-    }
-
     final long id;
     final Path path;
     final int capacity;
     private final @Nullable SegmentMemory memory;
     private final @Nullable LogFile file;
+    private final @Nullable ByteBuffer headerPage;
 
     // Guarded by the log's lock; the tail never changes again once `sealed` is seen.
     @Nullable RecordCipher cipher; // null if it is not encrypted
@@ -69,28 +58,33 @@ final class Segment {
     // Written by the prepare agent or an appender. A lost update only unloads pages twice.
     private volatile int unloadedTo;
 
-    // The sync agent's.
-    private long markSequence;
-    int durableTo = SegmentFormat.RECORDS_AT;
-    volatile boolean complete; // sealed, forced and marked so
+    // Written by the sync agent, read by any thread.
+    volatile int durableTo = SegmentFormat.RECORDS_AT;
 
     // Guarded by the monitor.
     private boolean unmapped;
 
-    // The prepare agent's; the archiver's thread sets the last one, too.
+    // The prepare agent's.
+    long markSequence;
+    boolean complete; // sealed, synced and marked so
     boolean recyclable = true; // false if it holds plain text, or records of a previous key
     int touchedTo = SegmentFormat.RECORDS_AT;
     private int writtenBackTo;
     private boolean fileClosed;
-    volatile Archive archive = Archive.WAITING;
 
-    Segment(long id, Path path, int capacity, SegmentMemory memory, LogFile file, int readyTo) {
+    Segment(
+            long id,
+            Path path,
+            int capacity,
+            SegmentMemory memory,
+            LogFile file,
+            ByteBuffer headerPage) {
         this.id = id;
         this.path = path;
         this.capacity = capacity;
         this.memory = memory;
         this.file = file;
-        this.readyTo = readyTo;
+        this.headerPage = headerPage;
     }
 
     /// One from before this start.
@@ -100,6 +94,7 @@ final class Segment {
         this.capacity = capacity;
         memory = null;
         file = null;
+        headerPage = null;
         awaitsReplay = true;
         sealed = true;
         complete = true;
@@ -114,40 +109,29 @@ final class Segment {
         return memory;
     }
 
-    private LogFile file() {
+    LogFile file() {
         if (file == null) {
             throw new IllegalStateException(path + " is not open for append");
         }
         return file;
     }
 
+    /// The first page as it was last written. Prepare agent only.
+    ByteBuffer headerPage() {
+        return Objects.requireNonNull(headerPage);
+    }
+
     /// Makes everything before `end` durable. Sync agent only.
-    void force(int end) throws IOException {
+    void sync(int end) throws IOException {
+        assert end > durableTo : "the durable offset only grows";
         memory().flush(end);
         file().force();
         durableTo = end;
     }
 
-    /// Writes that it is so. Sync agent only.
-    void mark(boolean isSealed) throws IOException {
-        SegmentMark mark = new SegmentMark(++markSequence, durableTo, isSealed);
-        file().write(mark.encode(id), mark.at());
-    }
-
-    /// Makes a mark itself durable. Sync agent only.
-    void forceMark() throws IOException {
-        file().force();
-    }
-
-    /// Writes real zeros from `readyTo` on. Prepare agent only.
-    void fill(ByteBuffer zeros, int to) throws IOException {
-        int at = readyTo;
-        while (at < to) {
-            int chunk = Math.min(zeros.capacity(), to - at);
-            file().write(zeros.clear().limit(chunk), at);
-            at += chunk;
-        }
-        readyTo = to;
+    /// Whether the sync agent is done with this segment.
+    boolean isFullySynced() {
+        return sealed && durableTo == tail;
     }
 
     /// Prepares pages for appends, unless the memory is closed. Either agent.
@@ -224,6 +208,7 @@ final class Segment {
     }
 
     private void advanceTo(int end) {
+        assert end > tail && end <= readyTo : "the tail only grows, within prepared space";
         tail = end;
         if (end - unloadedTo > RESIDENT_BYTES_MAX) {
             unloadBefore(end);
@@ -266,24 +251,6 @@ final class Segment {
             fileClosed = true;
             file().close();
         }
-    }
-
-    static SegmentMemory openMemory(
-            SegmentKind kind, Path path, int bytes, LogFile file, LogSpace space)
-            throws IOException {
-        return switch (usable(kind.orFallback(), SegmentMemory.FORCE_COVERS_MAPPINGS)) {
-            case MAPPED -> new ChronicleMemory(path, bytes, space);
-            case MEMORY_SEGMENT -> new ForeignMemory(path, bytes, space);
-            case CHANNEL -> new ChannelMemory(file);
-        };
-    }
-
-    /// Chronicle Bytes passes Linux's value of `MS_SYNC` to `msync` everywhere, and on macOS that value means
-    /// `MS_KILLPAGES`. Where a mapping has to be synced by itself, the JDK maps and syncs it.
-    static SegmentKind usable(SegmentKind wanted, boolean fsyncCoversMappings) {
-        return wanted == SegmentKind.MAPPED && !fsyncCoversMappings
-                ? SegmentKind.MEMORY_SEGMENT
-                : wanted;
     }
 
     /// Refuses a JVM that Chronicle Bytes cannot run in, before any of its classes is loaded.

@@ -1,14 +1,15 @@
 package io.helenus.commitlog;
 
-/// How the bytes of a segment reach its file.
+/// How the bytes of a segment reach its file: through a log buffer and direct I/O if [CommitLogOptions#isBuffered], and
+/// otherwise through a mapping.
 public enum SegmentKind {
-    /// One Chronicle Bytes mapping per segment. Needs the JVM flags of `conf/jvm.options`. On systems other
-    /// than Linux, and without that optional library, [#MEMORY_SEGMENT] is used in its place.
+    /// The buffers or mappings are those of Chronicle Bytes. Needs the JVM flags of `conf/jvm.options`. Without that
+    /// optional library, and for mappings on systems other than Linux, [#MEMORY_SEGMENT] is used in its place.
     MAPPED,
-    /// A `java.lang.foreign` mapping. Needs no JVM flags, so embedded nodes use it.
+    /// They are those of `java.lang.foreign`. Needs no JVM flags, so embedded nodes use it.
     MEMORY_SEGMENT,
-    /// Positional writes through [io.helenus.commitlog.files.LogFile], so that a simulated or failing disk sees each of them. The
-    /// appending thread makes the system call.
+    /// Neither direct I/O nor a mapping, but plain writes through [io.helenus.commitlog.files.LogFile], so that a simulated
+    /// or failing disk sees each of them.
     CHANNEL;
 
     /// This kind, or [#MEMORY_SEGMENT] if it needs Chronicle Bytes and the class path lacks it. Both write the same bytes.

@@ -4,6 +4,7 @@ import io.helenus.commitlog.files.LogFile;
 import io.helenus.commitlog.files.LogFiles;
 import io.helenus.commitlog.files.SegmentFormat;
 import io.helenus.commitlog.files.SegmentMark;
+import io.helenus.commitlog.files.UnsyncedRange;
 import java.io.IOException;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -34,7 +35,7 @@ final class SegmentReader {
     private long bytesBefore; // sizes of the files that are done
     private long records;
     private long recordBytes;
-    private final List<Path> unforced = new ArrayList<>();
+    private final List<UnsyncedRange> unmarked = new ArrayList<>();
 
     SegmentReader(LogFiles files, ReplayProgress progress, long bytesTotal) {
         this.files = files;
@@ -50,9 +51,8 @@ final class SegmentReader {
         return recordBytes;
     }
 
-    /// Files with records behind their mark: a loss of power may still take these away.
-    List<Path> unforced() {
-        return unforced;
+    List<UnsyncedRange> unmarked() {
+        return unmarked;
     }
 
     void read(Path path, ReplayVisitor visitor) throws IOException {
@@ -123,7 +123,7 @@ final class SegmentReader {
                         throw new CorruptSegmentException(path, at, wrong);
                     }
                     if (at > durableTo) {
-                        unforced.add(path);
+                        unmarked.add(new UnsyncedRange(path, durableTo, at));
                     }
                     return;
                 }

@@ -2,10 +2,10 @@ package io.helenus.commitlog;
 
 /// When a write may be acknowledged.
 public enum SyncMode {
-    /// At once. Forced every period.
+    /// At once. The log is synced every period.
     PERIODIC,
-    /// After its force. There is at most one force per window.
+    /// After its sync. There is at most one sync per window.
     GROUP,
-    /// After its force, which starts as soon as the one before it has ended.
+    /// After its sync, which starts as soon as the previous one has ended.
     BATCH
 }

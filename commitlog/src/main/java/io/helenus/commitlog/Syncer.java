@@ -1,5 +1,6 @@
 package io.helenus.commitlog;
 
+import io.helenus.commitlog.agent.LogAgent;
 import io.helenus.commitlog.files.SegmentFormat;
 import java.io.IOException;
 import java.util.Comparator;
@@ -8,7 +9,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// Appends the queued records that need an fsync, fsyncs appended bytes in log order, and notifies the waiters.
+/// Makes appended bytes durable in log order, and notifies the waiters. All who arrive during one sync share the next.
+///
 /// [#doWork] runs on the sync agent's thread; closing
 /// takes the same monitor, so it waits for an fsync in progress. The other methods are thread-safe and never block.
 final class Syncer implements LogAgent {
@@ -24,6 +26,12 @@ final class Syncer implements LogAgent {
             this.callback = callback;
         }
     }
+
+    /// A log buffer that holds this much is written although nobody waits for it.
+    private static final int BUFFERED_BYTES_DUE = 1 << 20;
+
+    /// Beyond this, appends wait for a sync, which bounds the log buffers.
+    private static final int BUFFERED_BYTES_MAX = 4 << 20;
 
     private static final Waiter CLOSED = new Waiter(Long.MAX_VALUE, new NoCallback());
 
@@ -41,9 +49,10 @@ final class Syncer implements LogAgent {
 
     // Constant after construction.
     private final CommitLog log;
-    private final AppendQueue appends;
+    private final Preparer preparer;
     private final LongSupplier nanoClock;
     private final boolean periodic;
+    private final int segmentBytes;
     private final long periodNanos;
     private final long windowNanos;
 
@@ -71,15 +80,16 @@ final class Syncer implements LogAgent {
 
     Syncer(
             CommitLog log,
-            AppendQueue appends,
+            Preparer preparer,
             CommitLogOptions options,
             CommitLogEnvironment environment,
             long durablePosition) {
         this.log = log;
-        this.appends = appends;
+        this.preparer = preparer;
         this.durablePosition = durablePosition;
         nanoClock = environment.nanoClock();
         periodic = options.syncMode() == SyncMode.PERIODIC;
+        segmentBytes = options.segmentBytes();
         periodNanos = CommitLogOptions.nanos(options.syncPeriod());
         windowNanos =
                 options.syncMode() == SyncMode.BATCH
@@ -91,7 +101,6 @@ final class Syncer implements LogAgent {
     @Override
     public void wakeWith(Runnable newWaker) {
         waker = newWaker;
-        appends.wakeWith(newWaker);
     }
 
     void wake() {
@@ -111,6 +120,23 @@ final class Syncer implements LogAgent {
         return periodic
                 && forcing
                 && nanoClock.getAsLong() - forceStartedNanos > periodNanos + periodNanos / 2;
+    }
+
+    boolean isBufferDue() {
+        return !periodic && unsyncedBytes() > BUFFERED_BYTES_DUE;
+    }
+
+    boolean isBufferFull() {
+        return !periodic && unsyncedBytes() > BUFFERED_BYTES_MAX;
+    }
+
+    /// Includes the unused ends of full segments.
+    private long unsyncedBytes() {
+        long durable = durablePosition;
+        long tail = log.position();
+        return (LogPosition.segmentId(tail) - LogPosition.segmentId(durable)) * segmentBytes
+                + LogPosition.offset(tail)
+                - LogPosition.offset(durable);
     }
 
     void whenDurable(long position, DurabilityCallback callback) {
@@ -134,7 +160,6 @@ final class Syncer implements LogAgent {
         if (closed) {
             return UNTIL_WOKEN;
         }
-        long _ = appends.doWork(nowNanos);
         takeArrivals(null);
         CommitLogException failure = log.failure();
         if (failure != null) {
@@ -154,13 +179,15 @@ final class Syncer implements LogAgent {
             return unlessArrived(UNTIL_WOKEN);
         }
         tellWaiters();
-        touchTail();
+        if (periodic) {
+            touchTail();
+        }
         return unlessArrived(Math.max(0, untilDue(nanoClock.getAsLong())));
     }
 
-    /// 0 if waiters have arrived during this call, or appends are still queued.
+    /// 0 if waiters have arrived during this call.
     private long unlessArrived(long waitNanos) {
-        return arrivals.get() == null && !appends.hasWork() ? waitNanos : 0;
+        return arrivals.get() == null ? waitNanos : 0;
     }
 
     /// What was forced, and who was told, is unknown: the log stops, and those who wait hear of it.
@@ -173,7 +200,7 @@ final class Syncer implements LogAgent {
     /// Nanoseconds until a force is due, none if it is due now.
     private long untilDue(long nowNanos) {
         boolean appended = log.position() > durablePosition;
-        if (appended && fullSegmentWaits()) {
+        if (fullSegmentWaits() || isBufferFull()) {
             return 0;
         }
         long sinceForce = nowNanos - forceStartedNanos;
@@ -181,19 +208,14 @@ final class Syncer implements LogAgent {
         if (!appended) {
             return untilPeriod > 0 ? untilPeriod : periodNanos;
         }
-        if (waiters.isEmpty()) {
+        if (waiters.isEmpty() && !isBufferDue()) {
             return Math.max(0, untilPeriod);
         }
         return everForced ? Math.clamp(windowNanos - sinceForce, 0, Long.MAX_VALUE) : 0;
     }
 
     private boolean fullSegmentWaits() {
-        for (Segment segment : log.segments()) {
-            if (segment.sealed && !segment.complete) {
-                return true;
-            }
-        }
-        return false;
+        return LogPosition.segmentId(log.position()) > LogPosition.segmentId(durablePosition);
     }
 
     private void force(long nowNanos) {
@@ -201,9 +223,9 @@ final class Syncer implements LogAgent {
         forceStartedNanos = nowNanos;
         forcing = true;
         long startedNanos = nanoClock.getAsLong();
-        boolean isSegmentComplete = false;
+        long from = durablePosition;
         try {
-            isSegmentComplete = forceAll();
+            syncTo(log.position());
         } catch (IOException | RuntimeException | InternalError e) {
             log.fail("Cannot fsync the commit log", e);
         } finally {
@@ -211,7 +233,7 @@ final class Syncer implements LogAgent {
         }
         long tookNanos = nanoClock.getAsLong() - startedNanos;
         count(tookNanos);
-        log.forced(isSegmentComplete);
+        preparer.onSynced(LogPosition.segmentId(durablePosition) > LogPosition.segmentId(from));
     }
 
     private synchronized void count(long tookNanos) {
@@ -220,31 +242,24 @@ final class Syncer implements LogAgent {
         lastForceNanos = tookNanos;
     }
 
-    /// @return whether a full segment is complete now
-    private boolean forceAll() throws IOException {
-        boolean isComplete = false;
-        long target = log.position();
+    private void syncTo(long target) throws IOException {
+        assert target >= durablePosition : "positions only grow";
+        long firstId = LogPosition.segmentId(durablePosition);
+        long lastId = LogPosition.segmentId(target);
         for (Segment segment : log.segments()) {
-            if (segment.complete || segment.id > LogPosition.segmentId(target)) {
+            if (segment.id < firstId || segment.id > lastId) {
                 continue;
             }
-            boolean sealed = segment.sealed; // before its tail, which is final after that
-            int end = sealed ? segment.tail : LogPosition.offset(target);
+            boolean isFull = segment.id < lastId; // so its tail is final
+            int end = isFull ? segment.tail : LogPosition.offset(target);
             if (end > segment.durableTo) {
-                segment.force(end);
-                segment.mark(sealed);
+                segment.sync(end);
                 durablePosition = LogPosition.of(segment.id, end);
-            } else if (sealed) {
-                segment.mark(true);
             }
-            if (sealed) {
+            if (isFull) {
                 tellWaiters();
-                segment.forceMark();
-                segment.complete = true;
-                isComplete = true;
             }
         }
-        return isComplete;
     }
 
     /// A force makes the kernel write-protect what it wrote. The next appends go where the last ones
@@ -327,17 +342,11 @@ final class Syncer implements LogAgent {
         }
     }
 
-    CommitLogStats stats(long totalBytes, int segments, int segmentBytes) {
-        long durable = durablePosition;
-        long tail = log.position();
-        long unforced =
-                (LogPosition.segmentId(tail) - LogPosition.segmentId(durable)) * segmentBytes
-                        + LogPosition.offset(tail)
-                        - LogPosition.offset(durable);
+    CommitLogStats stats(long totalBytes, int segments) {
         return new CommitLogStats(
                 totalBytes,
                 segments,
-                Math.max(0, unforced),
+                unsyncedBytes(),
                 waiterCount,
                 forces,
                 forceNanos,

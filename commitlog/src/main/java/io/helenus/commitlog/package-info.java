@@ -3,27 +3,31 @@
 /// thread, replayed at startup, and recycled once all their writes are flushed to SSTables. It handles only opaque
 /// records and the 16-byte ids of their tables.
 ///
-/// **Callers and threads.** [CommitLog#append] can wait for the disk, because a store to a mapped page can. Background
-/// threads call it, and event loop threads that have a standby. Threads that must go on while the disk hangs
-/// queue a [QueuedAppend] instead.
-/// Three agents do the slow work, each on a thread of its own that the wiring provides ([LogAgentRunner]):
+/// **Two ways to the disk.** In the modes `BATCH` and `GROUP`, [CommitLog#append] copies a record into a log buffer, and never
+/// waits for the disk. A sync writes all that has collected with one call: on Linux a synchronous direct write over space
+/// that was zeroed and synced before, and elsewhere a plain write and an fsync. Appends are refused as busy while 4 MiB
+/// await their sync.
 ///
-/// | agent                    | does                                                              |
-/// |--------------------------|-------------------------------------------------------------------|
-/// | [CommitLog#writeAgent]   | appends queued records                                            |
-/// | [CommitLog#syncAgent]    | appends the queued records that need an fsync, fsyncs segments,   |
-/// |                          | writes marks, runs [DurabilityCallback]s                          |
-/// | [CommitLog#prepareAgent] | writes zeros ahead, prepares the spare segment, unmaps, archives, |
-/// |                          | recycles and deletes full ones, notifies waiters of free space    |
+/// With `PERIODIC`, a record has to survive `kill -9` before it is synced, so an append stores it in a mapping of the
+/// segment. That can wait for the disk. Background threads do it, and event loop threads that have a standby. Threads that
+/// must go on while the disk hangs queue a [QueuedAppend] instead, as does any caller that finds the log busy.
 ///
-/// A queued record has no position, and does not survive `kill -9`, until its agent has appended it. Each agent appends
-/// in order of arrival. While either has over 4 MiB queued, [CommitLog#mayAppend] is false.
+/// **Agents.** Three agents do the slow work, each on a thread of its own that the wiring provides ([io.helenus.commitlog.agent]):
+///
+/// | agent                    | does                                                                 |
+/// |--------------------------|----------------------------------------------------------------------|
+/// | [CommitLog#writeAgent]   | appends queued records in order, and runs offloaded tasks            |
+/// | [CommitLog#syncAgent]    | syncs, and runs [DurabilityCallback]s                                |
+/// | [CommitLog#prepareAgent] | writes zeros ahead and marks, prepares the spare segment,            |
+/// |                          | recycles and deletes full ones, notifies waiters of free space       |
+///
+/// A queued record has no position until it has been appended. While over 4 MiB are queued, [CommitLog#mayAppend] is false.
 ///
 /// **Positions.** A position is a `long`, segment id above, offset below ([LogPosition]), so that
 /// positions compare in log order. The position of a record is where the record *ends*: the log up
 /// to that position holds the record. Segment ids only ever grow, also over restarts.
 ///
-/// **Resident memory.** On Linux the prepare agent prefetches 1 MiB of pages ahead of the tail and unloads those behind it,
+/// **Resident memory of a mapping.** On Linux the prepare agent prefetches 1 MiB of pages ahead of the tail and unloads those behind it,
 /// which it also sends to the disk, so that an fsync has little left to write.
 /// If it falls 4 MiB behind, an appender unloads them. With one full segment that awaits unmapping, at most 10 MiB are
 /// resident, besides the record that is being copied.
@@ -90,12 +94,12 @@
 /// distinguishes a later release's segment from a corrupt one: [SegmentVersionException] is thrown before any file
 /// in the directory is changed.
 ///
-/// **Replay and corruption.** A mark is written after each fsync. An invalid record before the newest valid mark is
+/// **Replay and corruption.** A mark follows a sync within 100 ms, unless the prepare agent is busy. An invalid record before the newest valid mark is
 /// corruption, and [CorruptSegmentException] reports the file and offset. An invalid record after the mark is a
-/// torn write from a crash, and replay of that segment stops there. A mark becomes durable only with the next
-/// fsync, so it may understate the durable offset but never overstates it. The two slots are written alternately,
-/// so a torn mark leaves the previous one intact. A full segment gets a `sealed` mark with its own fsync, so
-/// corruption anywhere in it is detected.
+/// torn write from a crash, and replay of that segment stops there. The valid records after the mark are written and synced
+/// again, since they may exist only in the page cache. A mark may understate the durable offset but never overstates it.
+/// The two slots are used alternately, so a torn mark leaves the previous one intact. A full segment gets a `sealed` mark
+/// with its own sync; from then on, corruption anywhere in it is detected.
 ///
 /// On XFS, `cp` shares a file's blocks with its copy, so the next writes to a copied segment need new space, and fail
 /// on a full disk.

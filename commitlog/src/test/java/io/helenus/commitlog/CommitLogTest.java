@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.helenus.commitlog.LogHarness.Part;
 import io.helenus.commitlog.LogHarness.Replayed;
+import io.helenus.commitlog.agent.LogAgent;
 import io.helenus.commitlog.files.NioLogFiles;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;

@@ -2,6 +2,7 @@ package io.helenus.commitlog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.helenus.commitlog.agent.LogAgentRunner;
 import io.helenus.commitlog.files.NioLogFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -9,6 +9,8 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -24,6 +26,10 @@ final class CrashingFiles implements LogFiles {
     /// What stands behind a name; a rename keeps it.
     private static final class Content {
         private byte[] forced = EMPTY;
+
+        /// Pages that a failed fsync has marked clean, as Linux does. No fsync writes them until they change again.
+        private final BitSet dropped = new BitSet();
+
         private byte @Nullable [] deleted; // its bytes, once it has no name any more
     }
 
@@ -36,6 +42,7 @@ final class CrashingFiles implements LogFiles {
     private final List<NameChange> unforced = new ArrayList<>();
 
     private int forces;
+    private int writes;
     private boolean forcesFail;
     private long writableBytes = Long.MAX_VALUE;
     private @Nullable Runnable duringForce;
@@ -43,6 +50,10 @@ final class CrashingFiles implements LogFiles {
 
     synchronized int forces() {
         return forces;
+    }
+
+    synchronized int writes() {
+        return writes;
     }
 
     synchronized void failForces(boolean fail) {
@@ -200,6 +211,10 @@ final class CrashingFiles implements LogFiles {
                     throw new IOException("No space left on device");
                 }
                 writableBytes -= source.remaining();
+                writes++;
+                content.dropped.clear(
+                        (int) position / PAGE_BYTES,
+                        Math.ceilDiv((int) position + source.remaining(), PAGE_BYTES));
             }
             file.write(source, position);
         }
@@ -210,10 +225,21 @@ final class CrashingFiles implements LogFiles {
             synchronized (CrashingFiles.this) {
                 forces++;
                 if (forcesFail) {
+                    content.dropped.set(0, (int) file.size() / PAGE_BYTES);
                     throw new IOException("Input/output error");
                 }
                 action = duringForce;
-                content.forced = readAll();
+                byte[] written = readAll();
+                byte[] before = Arrays.copyOf(content.forced, written.length);
+                content.dropped.stream()
+                        .forEach(page ->
+                                System.arraycopy(
+                                        before,
+                                        page * PAGE_BYTES,
+                                        written,
+                                        page * PAGE_BYTES,
+                                        PAGE_BYTES));
+                content.forced = written;
                 afterChange.run();
             }
             if (action != null) {

@@ -3,6 +3,7 @@ package io.helenus.commitlog;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.helenus.commitlog.agent.LogAgentRunner;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -36,7 +37,7 @@ class DurabilityTest {
     @Test
     void periodicForcesOncePerPeriodAndOnlyIfSomethingWasAppended() throws IOException {
         try (LogHarness harness = open(SyncMode.PERIODIC)) {
-            assertThat(harness.log.acknowledgesAfterForce()).isFalse();
+            assertThat(harness.log.isBuffered()).isFalse();
             int before = files.forces();
             harness.pass(Duration.ofSeconds(25));
             harness.work();
@@ -60,7 +61,7 @@ class DurabilityTest {
     /// A process has written a record and not forced it when it dies. The next one shows it to others.
     @Test
     void whatWasReplayedIsThereAfterALossOfPower() throws IOException {
-        LogHarness killed = open(SyncMode.BATCH);
+        LogHarness killed = open(SyncMode.PERIODIC);
         killed.append(1, BYTES);
         try (LogHarness next = open(SyncMode.BATCH)) {
             assertThat(next.replay()).hasSize(1);
@@ -186,7 +187,7 @@ class DurabilityTest {
     @Test
     void batchForcesAsSoonAsSomebodyWaits() throws IOException {
         try (LogHarness harness = open(SyncMode.BATCH)) {
-            assertThat(harness.log.acknowledgesAfterForce()).isTrue();
+            assertThat(harness.log.isBuffered()).isTrue();
             int before = files.forces();
             for (int i = 0; i < 3; i++) {
                 long position = harness.append(1, BYTES);

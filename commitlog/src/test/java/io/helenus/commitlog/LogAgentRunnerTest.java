@@ -2,6 +2,8 @@ package io.helenus.commitlog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.helenus.commitlog.agent.LogAgent;
+import io.helenus.commitlog.agent.LogAgentRunner;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;

@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Executor;
 
 /// A log whose clock and agents the test moves by hand, and all that its listener heard.
 final class LogHarness implements AutoCloseable, CommitLogListener {
@@ -30,32 +29,21 @@ final class LogHarness implements AutoCloseable, CommitLogListener {
 
     final List<CommitLogException> failures = new ArrayList<>();
     final List<CommitLogException> prepareFailures = new ArrayList<>();
-    final List<String> archiveFailures = new ArrayList<>();
     final List<List<TableId>> overCapacity = new ArrayList<>();
     final CommitLog log;
     long nowNanos = 1_000_000_000L;
 
     static CommitLogOptions options(Path directory, SegmentKind kind) {
         return CommitLogOptions.defaults(directory)
+                .withSyncMode(SyncMode.PERIODIC)
                 .withSegmentBytes(CommitLogOptions.SEGMENT_BYTES_MIN)
                 .withSegmentKinds(kind, kind);
     }
 
     LogHarness(CommitLogOptions options, LogFiles files) throws IOException {
-        this(options, files, SegmentArchiver.NONE, Runnable::run);
-    }
-
-    LogHarness(
-            CommitLogOptions options,
-            LogFiles files,
-            SegmentArchiver archiver,
-            Executor archiveExecutor)
-            throws IOException {
         log =
                 CommitLog.open(
-                        options,
-                        new CommitLogEnvironment(
-                                files, () -> nowNanos, () -> 0, this, archiver, archiveExecutor));
+                        options, new CommitLogEnvironment(files, () -> nowNanos, () -> 0, this));
     }
 
     /// Runs both agents until neither has anything to do at this moment.
@@ -148,11 +136,6 @@ final class LogHarness implements AutoCloseable, CommitLogListener {
     @Override
     public void onPrepareFailure(CommitLogException failure) {
         prepareFailures.add(failure);
-    }
-
-    @Override
-    public void onArchiveFailure(Path segment, Exception failure) {
-        archiveFailures.add(segment.getFileName() + " " + failure.getMessage());
     }
 
     @Override

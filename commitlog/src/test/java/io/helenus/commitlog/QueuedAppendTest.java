@@ -87,20 +87,10 @@ class QueuedAppendTest {
     }
 
     @Test
-    void theSyncAgentAppendsWithoutTheWriteAgent() throws IOException {
-        try (LogHarness harness = open(SegmentKind.CHANNEL)) {
-            harness.log.enqueueForSync(new Append(1));
-            harness.work();
-
-            assertThat(positions).containsExactly(harness.log.position());
-        }
-    }
-
-    @Test
     void closingAppendsWhatIsQueuedAndFailsWhatFollows() throws IOException {
         try (LogHarness harness = open(SegmentKind.CHANNEL)) {
             harness.log.enqueue(new Append(1));
-            harness.log.enqueueForSync(new Append(2));
+            harness.log.enqueue(new Append(2));
             harness.log.close();
             harness.log.enqueue(new Append(3));
         }

@@ -9,9 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -168,38 +166,6 @@ class RecyclingTest {
             assertThat(harness.overCapacity)
                     .containsExactly(
                             List.of(new TableId(1, 1), new TableId(2, 2), new TableId(3, 3)));
-        }
-    }
-
-    @Test
-    void aFullSegmentIsArchivedBeforeItGoesAndOfferedAgainAfterAFailure() throws IOException {
-        List<String> archived = new ArrayList<>();
-        Deque<Runnable> later = new ArrayDeque<>();
-        boolean[] fails = {true};
-        SegmentArchiver archiver =
-                (segment, id) -> {
-                    if (fails[0]) {
-                        throw new IOException("archive is full");
-                    }
-                    archived.add(segment.getFileName() + " " + id + " " + Files.size(segment));
-                };
-        try (LogHarness harness =
-                new LogHarness(options(SegmentKind.CHANNEL), FILES, archiver, later::add)) {
-            long position = harness.appendIntoNextSegment(1);
-            harness.log.markClean(1, 1, position);
-            harness.work();
-            assertThat(later).hasSize(1);
-            assertThat(names()).contains("0000000001.log"); // not archived yet
-            later.removeFirst().run();
-            assertThat(harness.archiveFailures)
-                    .containsExactly("commitlog-0000000001.log archive is full");
-            fails[0] = false;
-            harness.work();
-            later.removeFirst().run();
-            harness.work();
-            assertThat(archived).containsExactly("commitlog-0000000001.log 1 16384");
-            assertThat(names()).doesNotContain("0000000001.log");
-            assertThat(later).isEmpty();
         }
     }
 }

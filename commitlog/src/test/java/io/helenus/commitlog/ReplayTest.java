@@ -188,6 +188,7 @@ class ReplayTest {
                 long position = harness.append(1, new byte[100]);
                 ends.add(LogPosition.offset(position));
                 harness.hear(position);
+                harness.pass(Duration.ofMillis(100));
                 harness.work();
             }
             byte[] bytes = Files.readAllBytes(directory.resolve(FIRST));

@@ -15,6 +15,6 @@ class SegmentMemoryKindTest {
     })
     void chronicleBytesIsUsedOnlyWhereNoMsyncIsNeeded(
             SegmentKind wanted, boolean fsyncCoversMappings, SegmentKind used) {
-        assertThat(Segment.usable(wanted, fsyncCoversMappings)).isEqualTo(used);
+        assertThat(SegmentFactory.usable(wanted, fsyncCoversMappings)).isEqualTo(used);
     }
 }

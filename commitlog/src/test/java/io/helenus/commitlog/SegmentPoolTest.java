@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 final class SegmentPoolTest {
     @ParameterizedTest
-    @CsvSource({"100, 10", "1000, 2"})
+    @CsvSource({"100, 10", "20000, 10", "61000, 2"})
     void keepsASurplusOnlyWhileTheLogGrowsFast(
             int millisPerSegment, int kept, @TempDir Path directory) throws IOException {
         SegmentPool pool = new SegmentPool(new NioLogFiles(), 32 << 20, 2);

@@ -22,6 +22,7 @@ final class TemporaryNode implements AutoCloseable {
     private static final Map<String, String> SETTINGS =
             Map.of(
                     "memory_total", "96MiB",
+                    "commitlog_sync", "periodic", // the directory is deleted at exit
                     "commitlog_segment_size", "4MiB",
                     "commitlog_total_space", "64MiB",
                     "native_transport_event_loops", "1",

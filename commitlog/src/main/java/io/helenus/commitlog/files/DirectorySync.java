@@ -2,6 +2,11 @@ package io.helenus.commitlog.files;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
@@ -16,6 +21,48 @@ public final class DirectorySync {
         }
         try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
             channel.force(true);
+        }
+    }
+
+    /// Creates a directory and its missing ancestors, and syncs each into its parent. Without that, a power loss may take
+    /// a new directory with all the synced files in it.
+    ///
+    /// An empty directory is synced as well: its creator may have failed, or may not have reached its sync yet.
+    public static void createDirectories(Path directory) throws IOException {
+        Path parent = directory.toAbsolutePath().getParent();
+        if (parent == null) {
+            return;
+        }
+        if (!Files.isDirectory(directory)) {
+            createDirectories(parent);
+            create(directory);
+        } else if (!isEmpty(directory) || !Files.isWritable(parent)) {
+            return; // a mount point's parent may be on a read-only file system, which has no fsync
+        }
+        try {
+            sync(parent);
+        } catch (AccessDeniedException _) {
+            // A parent that may be written but not read cannot be opened for an fsync.
+        }
+    }
+
+    private static void create(Path directory) throws IOException {
+        try {
+            Files.createDirectory(directory);
+        } catch (FileAlreadyExistsException e) {
+            if (!Files.isDirectory(directory)) {
+                throw e;
+            }
+        }
+    }
+
+    private static boolean isEmpty(Path directory) throws IOException {
+        try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory)) {
+            return !entries.iterator().hasNext();
+        } catch (AccessDeniedException _) {
+            return false;
+        } catch (DirectoryIteratorException e) {
+            throw e.getCause();
         }
     }
 }

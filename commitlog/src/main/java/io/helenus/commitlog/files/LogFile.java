@@ -16,4 +16,10 @@ public interface LogFile extends Closeable {
     void force() throws IOException;
 
     long size() throws IOException;
+
+    /// Whether each write bypasses the page cache, and is durable when it returns. It must then cover whole pages, and
+    /// come from page-aligned native memory.
+    default boolean isDirect() {
+        return false;
+    }
 }

@@ -11,6 +11,11 @@ public interface LogFiles {
     /// Opens for reading and writing, and makes the file if it is not there.
     LogFile openForWrite(Path path) throws IOException;
 
+    /// Opens an existing file as [LogFile#isDirect] where the file system supports that, and else as [#openForWrite] does.
+    default LogFile openForDirectWrite(Path path) throws IOException {
+        return openForWrite(path);
+    }
+
     LogFile openForRead(Path path) throws IOException;
 
     default long size(Path path) throws IOException {

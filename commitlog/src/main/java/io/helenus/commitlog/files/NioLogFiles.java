@@ -3,11 +3,14 @@ package io.helenus.commitlog.files;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileStore;
 import java.nio.file.Files;
+import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// Implements [LogFiles] with `java.nio.file`. Stateless and thread-safe.
@@ -19,12 +22,47 @@ public final class NioLogFiles implements LogFiles {
                         path,
                         StandardOpenOption.CREATE,
                         StandardOpenOption.READ,
-                        StandardOpenOption.WRITE));
+                        StandardOpenOption.WRITE),
+                false);
+    }
+
+    /// A synchronous direct write over allocated blocks needs neither the page cache nor the journal, and is a single
+    /// command on a device with FUA. Only on Linux does `O_DSYNC` reach through the device's cache.
+    @Override
+    public LogFile openForDirectWrite(Path path) throws IOException {
+        if (System.getProperty("os.name").equals("Linux")) {
+            try {
+                FileStore volume = Files.getFileStore(path);
+                if (volume.getBlockSize() <= SegmentFormat.PAGE_BYTES && !isCopyOnWrite(volume)) {
+                    return new NioLogFile(
+                            FileChannel.open(
+                                    path,
+                                    StandardOpenOption.WRITE,
+                                    StandardOpenOption.DSYNC,
+                                    directOption()),
+                            true);
+                }
+            } catch (IOException | UnsupportedOperationException | ReflectiveOperationException _) {
+                // No direct I/O, as on tmpfs before Linux 6.6. The plain open reports other causes.
+            }
+        }
+        return openForWrite(path);
+    }
+
+    /// By name, because the compiler's warning about this class cannot be suppressed.
+    private static OpenOption directOption() throws ReflectiveOperationException {
+        return (OpenOption)
+                Class.forName("com.sun.nio.file.ExtendedOpenOption").getField("DIRECT").get(null);
+    }
+
+    /// On these file systems even an overwrite allocates space.
+    public static boolean isCopyOnWrite(FileStore volume) {
+        return Set.of("btrfs", "zfs", "bcachefs", "f2fs").contains(volume.type());
     }
 
     @Override
     public LogFile openForRead(Path path) throws IOException {
-        return new NioLogFile(FileChannel.open(path, StandardOpenOption.READ));
+        return new NioLogFile(FileChannel.open(path, StandardOpenOption.READ), false);
     }
 
     @Override
@@ -36,7 +74,7 @@ public final class NioLogFiles implements LogFiles {
 
     @Override
     public void createDirectories(Path directory) throws IOException {
-        Files.createDirectories(directory);
+        DirectorySync.createDirectories(directory);
     }
 
     @Override
@@ -54,7 +92,7 @@ public final class NioLogFiles implements LogFiles {
         DirectorySync.sync(directory);
     }
 
-    private record NioLogFile(FileChannel channel) implements LogFile {
+    private record NioLogFile(FileChannel channel, boolean isDirect) implements LogFile {
 
         @Override
         public int read(ByteBuffer target, long position) throws IOException {
@@ -71,7 +109,9 @@ public final class NioLogFiles implements LogFiles {
 
         @Override
         public void force() throws IOException {
-            channel.force(false);
+            if (!isDirect) {
+                channel.force(false);
+            }
         }
 
         @Override

@@ -1,5 +1,7 @@
 package io.helenus.commitlog.files;
 
+import java.lang.foreign.Arena;
+import java.nio.ByteBuffer;
 import java.util.List;
 
 /// Offsets and sizes of a segment, as drawn in the documentation of [io.helenus.commitlog].
@@ -44,6 +46,11 @@ public final class SegmentFormat {
     private static final int SALT_LENGTH = 0xC2B2_AE3D;
 
     private SegmentFormat() {}
+
+    /// Zeros in page-aligned native memory, which the garbage collector frees.
+    public static ByteBuffer allocatePages(int bytes) {
+        return Arena.ofAuto().allocate(bytes, PAGE_BYTES).asByteBuffer();
+    }
 
     /// Differs for any two segment ids (modulo 2^32) at the same offset and length, since an odd factor
     /// is a bijection.

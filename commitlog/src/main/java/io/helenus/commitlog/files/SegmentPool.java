@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
 /// all, because filling new ones with zeros would double the bytes that the log writes. Not thread-safe.
 public final class SegmentPool {
     /// The log grows fast if it takes so many bytes of segments within one period.
-    private static final long FAST_BYTES = 256 << 20;
+    private static final long FAST_BYTES = 64 << 20;
 
-    private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(4);
+    private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(60);
 
     private final Deque<Path> pool = new ArrayDeque<>();
     private final LogFiles files;

@@ -28,16 +28,6 @@ public final class ChannelMemory extends SegmentMemory {
     }
 
     @Override
-    public void touch(int from, int to) {
-        // Writing does not fault.
-    }
-
-    @Override
-    public void unload(int from, int to) {
-        // Nothing is mapped.
-    }
-
-    @Override
     public void flush(int to) {
         // Already in the file.
     }

@@ -80,7 +80,7 @@ public final class ChronicleMemory extends SegmentMemory {
 
     @Override
     public void flush(int to) {
-        // Used only where the fsync of the file covers its mappings: see Segment.usable.
+        // Used only where the fsync of the file covers its mappings: see SegmentFactory.usable.
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.helenus.commitlog.memory;
 
 import io.helenus.commitlog.files.LogSpace;
+import io.helenus.commitlog.files.NioLogFiles;
 import io.helenus.commitlog.files.SegmentFormat;
 import java.io.EOFException;
 import java.io.FileDescriptor;
@@ -11,6 +12,7 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.lang.reflect.Field;
+import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
@@ -33,10 +35,7 @@ final class NativeStores {
     /// Linux reads at most its read-ahead size for one `madvise`.
     private static final int ADVICE_BYTES = 128 << 10;
 
-    /// On these a store needs free space even in a preallocated file, and no read shows that there is none.
-    private static final Set<String> COPY_ON_WRITE = Set.of("btrfs", "zfs", "bcachefs", "f2fs");
-
-    /// On these the same holds once the file shares its blocks with a copy, which a plain `cp` can make at any time.
+    /// On these a store needs free space once the file shares its blocks with a copy, which a plain `cp` can make at any time.
     /// The check costs a system call and takes the process's memory map lock, so it runs only on a nearly full volume.
     private static final Set<String> REFLINKING = Set.of("xfs", "ocfs2");
 
@@ -72,16 +71,17 @@ final class NativeStores {
                 || !NativeStores.class.getModule().isNativeAccessEnabled()) {
             return null;
         }
-        String type;
+        FileStore volume;
         try {
-            type = Files.getFileStore(path).type();
+            volume = Files.getFileStore(path);
         } catch (IOException _) {
             return null; // its mount is not listed, as in a chroot
         }
-        if (REFLINKING.contains(type)) {
+        if (REFLINKING.contains(volume.type())) {
             space.watch(path.resolveSibling(".").toFile()::getUsableSpace);
         }
-        return COPY_ON_WRITE.contains(type) ? null : new NativeStores(path, address, space);
+        // There a store always needs free space, and no read shows that there is none.
+        return NioLogFiles.isCopyOnWrite(volume) ? null : new NativeStores(path, address, space);
     }
 
     /// The record's first store to the mapping reads the byte before `end` through the file. That turns a

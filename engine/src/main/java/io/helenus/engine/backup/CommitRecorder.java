@@ -36,7 +36,7 @@ final class CommitRecorder implements AutoCloseable {
         storage.syncedWriteObservers().add(observer);
     }
 
-    /// Every commit of a transaction that has a mutation or a commit record is synced.
+    /// Every commit of a transaction that has a mutation or a commit record is synced on a quorum.
     private synchronized void observe(WriteBatch batch) {
         if (!hasRegister(batch)) {
             return;

@@ -21,6 +21,9 @@ final class CassandraFile {
     static final String SEEDS = "seed_provider.parameters.seeds";
 
     private static final String READ_THRESHOLDS = "read_thresholds_enabled";
+    private static final String STOCK_SYNC =
+            "periodic with 10000ms is Cassandra's stock value, and loses acknowledged writes in a power loss;"
+                    + " Helenus uses batch unless the period is written as 10s or changed";
     private static final String MEGABITS = "Mbit/s";
     private static final double MEBIBYTES_PER_MEGABIT = 125_000.0 / (1 << 20);
     private static final Pattern PROTECTIONS =
@@ -88,6 +91,8 @@ final class CassandraFile {
             keepEmpty(setting, entry);
         } else if (READ_SIZES.contains(setting) && !enforcesReadThresholds()) {
             notes.add(SettingNote.ignored(entry.name(), READ_THRESHOLDS + " is not true"));
+        } else if (setting.equals(Setting.COMMITLOG_SYNC) && hasStockSync()) {
+            notes.add(SettingNote.ignored(entry.name(), STOCK_SYNC));
         } else if (setting.equals(Setting.HINTS_COMPRESSION)
                 && OTHER_COMPRESSORS.contains(simpleName(entry.text()))) {
             replace(entry, setting.name(), HintsCompression.LZ4.className());
@@ -114,6 +119,18 @@ final class CassandraFile {
         return written.containsKey(READ_THRESHOLDS)
                 ? isTrue(written.get(READ_THRESHOLDS))
                 : !written.containsKey("partitioner");
+    }
+
+    /// Cassandra requires these two lines and ships them, so they do not show that an operator accepts lost writes.
+    private boolean hasStockSync() {
+        return isWritten(Setting.COMMITLOG_SYNC.name(), "periodic")
+                && (isWritten(Setting.COMMITLOG_SYNC_PERIOD.name(), "10000ms")
+                        || isWritten("commitlog_sync_period_in_ms", "10000"));
+    }
+
+    private boolean isWritten(String name, String text) {
+        Entry entry = written.get(name);
+        return entry != null && entry.text().equals(text);
     }
 
     /// Cassandra reads YAML 1.1, where `yes` and `off` are booleans.

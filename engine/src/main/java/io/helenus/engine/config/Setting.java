@@ -85,7 +85,7 @@ public final class Setting<T> {
                     paths(),
                     values -> values.get(DATA_FILE_DIRECTORIES).resolve("commitlog"));
     public static final Setting<SyncMode> COMMITLOG_SYNC =
-            of("commitlog_sync", constants(SyncMode.class), SyncMode.PERIODIC);
+            of("commitlog_sync", constants(SyncMode.class), SyncMode.BATCH);
     public static final Setting<Duration> COMMITLOG_SYNC_PERIOD =
             of(
                     "commitlog_sync_period",

@@ -25,11 +25,19 @@ public record SettingNote(Outcome outcome, String name, String detail) {
                         .map(SettingNote::name)
                         .distinct()
                         .collect(Collectors.joining(", "));
+        boolean replacesSync = notes.stream().anyMatch(SettingNote::isIgnoredSync);
         return names.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
                         "Ignoring Cassandra settings that have no effect in Helenus ('helenus config check FILE'"
                                 + " gives the reasons): "
-                                + names);
+                                + names
+                                + (replacesSync
+                                        ? ". Writes wait for the disk, as with commitlog_sync: batch"
+                                        : ""));
+    }
+
+    private boolean isIgnoredSync() {
+        return outcome == Outcome.IGNORED && name.equals(Setting.COMMITLOG_SYNC.name());
     }
 }

@@ -1,5 +1,6 @@
 package io.helenus.engine.node;
 
+import io.helenus.commitlog.files.DirectorySync;
 import io.helenus.engine.node.options.NodeOptions;
 import io.helenus.engine.storage.metadatalog.MetadataLog;
 import io.helenus.engine.util.FileLocks;
@@ -56,7 +57,7 @@ final class DataDirectory implements AutoCloseable {
 
     /// @throws DataDirectoryInUseException if another node has it
     static DataDirectory open(Path path) throws IOException {
-        Files.createDirectories(path);
+        DirectorySync.createDirectories(path);
         FileChannel channel =
                 FileChannel.open(
                         path.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);

@@ -11,6 +11,7 @@ import io.helenus.engine.cluster.clock.ClockWatch;
 import io.helenus.engine.cluster.disk.DiskMeter;
 import io.helenus.engine.cluster.gossip.GossipListener;
 import io.helenus.engine.cluster.gossip.GossipService;
+import io.helenus.engine.cluster.gossip.LocalState;
 import io.helenus.engine.cluster.messaging.Messenger;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.compaction.Compactions;
@@ -44,6 +45,7 @@ import io.helenus.engine.node.maintenance.NodeRegions;
 import io.helenus.engine.node.maintenance.NodeRepair;
 import io.helenus.engine.node.maintenance.NodeTaskStatus;
 import io.helenus.engine.node.maintenance.NodeViewBuilds;
+import io.helenus.engine.node.monitoring.DurabilityNotices;
 import io.helenus.engine.node.monitoring.NodeStalls;
 import io.helenus.engine.node.monitoring.NodeStatistics;
 import io.helenus.engine.node.options.NodeOptions;
@@ -112,7 +114,7 @@ public final class Node implements AutoCloseable {
     /// Starts a node on this machine's disks; returns when it serves requests.
     ///
     /// @param clock the time of writes and of expiry
-    /// @throws RestartRequiredException if its data centre was failed over, and it has to be started again
+    /// @throws RestartRequiredException if it has prepared its next start, and has to be started again
     /// @throws IOException if its files or addresses cannot be used; everything that was started has been closed
     public static Node start(NodeOptions options, Clock clock) throws IOException {
         return start(options, clock, NodeFiles.nio());
@@ -228,8 +230,11 @@ public final class Node implements AutoCloseable {
         services.add(JOBS, newHistory());
         services.add(JOBS, new NodeDiagnostics(node, metrics.registry()));
         StandbyNodes standby = automation.standby();
-        List<GossipListener> listeners = List.of(replicas, rollback, hints, node.disks(), standby);
-        peers.wire(node, local, views.status(), repair.service(), standby, listeners, pacer, fence);
+        var durability = services.add(JOBS, new DurabilityNotices(node));
+        List<LocalState> states = List.of(standby, durability);
+        List<GossipListener> listeners =
+                List.of(replicas, rollback, hints, node.disks(), standby, durability);
+        peers.wire(node, local, views.status(), repair.service(), states, listeners, pacer, fence);
         services.add(JOBS, new NodeSettings(node, peers.transfers()));
         upkeep.finishBatches(node.coordinator(), transactions());
         services.add(JOBS, new NodeColdStorage(node, files, opened.compacting().coldOffload()));
@@ -279,6 +284,7 @@ public final class Node implements AutoCloseable {
         return new RollbackRecovery(
                 node,
                 opened.counterShards(),
+                opened.unsynced(),
                 opened.agreed().restoreGuard(),
                 peers::transfers,
                 repair.service()::pull);

@@ -86,13 +86,14 @@ final class NodePeers implements NodeService {
 
     /// Creates gossip and streaming. Nothing runs before [#listen].
     ///
+    /// @param states what other services gossip
     /// @param listeners are notified when gossip finds a node up or down
     void wire(
             NodeContext node,
             LocalNode local,
             ViewBuildStatus viewBuilds,
             RepairService repairs,
-            LocalState standby,
+            List<LocalState> states,
             List<GossipListener> listeners,
             LatencyPacer pacer,
             FailoverFence fence)
@@ -111,8 +112,9 @@ final class NodePeers implements NodeService {
         allListeners.addAll(listeners);
         HintBacklogs backlogs = newHintBacklogs(node);
         allListeners.add(backlogs);
-        NodeInternode.Identity identity =
-                newIdentity(node, local, viewBuilds, List.of(standby, node.health(), backlogs));
+        List<LocalState> allStates = new ArrayList<>(states);
+        allStates.addAll(List.of(node.health(), backlogs));
+        NodeInternode.Identity identity = newIdentity(node, local, viewBuilds, allStates);
         RangeMovements moves = newMovements(node, pacer);
         agreed.membership().movesRowsWith(moves, () -> NodeFollowUps.handOver(node));
         internode =
@@ -152,7 +154,10 @@ final class NodePeers implements NodeService {
             }
         });
         return new HintBacklogs(
-                hosts::snapshot, node.coordinator().environment().replicas()::all, node.nanoTime());
+                hosts::snapshot,
+                node.coordinator().environment().replicas()::all,
+                node.health(),
+                node.nanoTime());
     }
 
     private ClusterEvents newClusterEvents(NodeContext node) {

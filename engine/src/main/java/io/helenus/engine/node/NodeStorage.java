@@ -7,13 +7,16 @@ import static io.helenus.engine.node.service.ShutdownPhase.STORAGE;
 
 import io.helenus.commitlog.CommitLog;
 import io.helenus.commitlog.CommitLogEnvironment;
-import io.helenus.commitlog.LogAgent;
-import io.helenus.commitlog.LogAgentRunner;
+import io.helenus.commitlog.CommitLogReplay;
 import io.helenus.commitlog.ReplayOptions;
 import io.helenus.commitlog.ReplayReport;
 import io.helenus.commitlog.SegmentKind;
+import io.helenus.commitlog.SyncMode;
+import io.helenus.commitlog.agent.LogAgent;
+import io.helenus.commitlog.agent.LogAgentRunner;
 import io.helenus.engine.backup.archive.ArchiveDirectory;
 import io.helenus.engine.cluster.disk.DiskBudget;
+import io.helenus.engine.cluster.lineage.UnsyncedWrites;
 import io.helenus.engine.cluster.messaging.Timing;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.config.Setting;
@@ -192,6 +195,25 @@ final class NodeStorage {
                     }
                 });
         return shards;
+    }
+
+    /// Call it before [#replay], and before the schema service listens to the cluster.
+    UnsyncedWrites trackUnsyncedWrites(ClusterMetadata cluster, MetadataFiles files)
+            throws IOException {
+        Path directory = options.commitLog().directory();
+        UnsyncedWrites unsynced =
+                new UnsyncedWrites(
+                        files,
+                        new UnsyncedWrites.Log(
+                                options.commitLog().syncMode() == SyncMode.PERIODIC,
+                                CommitLogReplay.wasClosed(environment.files().log(), directory),
+                                environment.pageCaches().idOf(directory)));
+        cluster.follow(state -> unsynced.follow(state.schema()));
+        parts.add(
+                STATE_FILES,
+                "record of unsynced writes",
+                () -> unsynced.close(!parts.hasFailed(), guard.hasLogFailed()));
+        return unsynced;
     }
 
     /// Opens the commit log and applies what it holds. Takes writes from then on.

@@ -8,6 +8,7 @@ import static io.helenus.engine.node.service.ShutdownPhase.THREADS;
 
 import io.helenus.cql.CqlParser;
 import io.helenus.engine.cluster.clock.ClockGuard;
+import io.helenus.engine.cluster.lineage.UnsyncedWrites;
 import io.helenus.engine.cluster.messaging.Timing;
 import io.helenus.engine.config.LiveSettings;
 import io.helenus.engine.config.Setting;
@@ -30,6 +31,7 @@ import io.helenus.engine.storage.encryption.EncryptionAtRest;
 import io.helenus.engine.storage.encryption.KeyUsage;
 import io.helenus.engine.storage.metadatalog.MetadataFiles;
 import io.helenus.engine.storage.metadatalog.MetadataLog;
+import io.helenus.engine.storage.write.LaterSchemaException;
 import io.helenus.engine.util.background.BackgroundTasks;
 import io.helenus.engine.util.budget.RequestBudget;
 import io.helenus.engine.util.clock.MonotonicClock;
@@ -60,6 +62,7 @@ record OpenedNode(
         NodeSchema schema,
         NodeTimestamps timestamps,
         OwnShards counterShards,
+        UnsyncedWrites unsynced,
         SavedStatements prepared)
         implements Timing.Source {
     private static final String FIRST_STATEMENT =
@@ -110,13 +113,22 @@ record OpenedNode(
                         threads.upkeep());
         parts.add(STATE_FILES, "prepared statements", prepared);
         Settings settings = options.settings();
+        UnsyncedWrites unsynced = stored.trackUnsyncedWrites(agreed.service(), metadataFiles);
         stored.openArchive(agreed.service(), tasks);
         ShortageRetry retry = new ShortageRetry(nanoTime, agreed::isShuttingDown);
         StoredTables tables =
                 new StoredTables(engine, compacting, settings, retry, agreed.service());
         NodeSchema schema = NodeSchema.open(settings, timing, agreed, tables, timeUuids, ports);
         OwnShards shards = stored.loadCounterShards(agreed, metadataFiles);
-        stored.replay();
+        try {
+            stored.replay();
+        } catch (LaterSchemaException e) {
+            throw new MetadataCatchUp(options, agreed, ports, timing).run(e);
+        }
+        unsynced.replayed();
+        engine.schemaGate.enforce(
+                schema.service().current().epoch(), timing.timer(), threads.upkeep());
+        agreed.service().pendingSchemaChanges.followDurable(engine.schemaGate::advanceTo);
         schema.service().afterReplay();
         parts.add(COMPACTION, "compaction", compacting).start(engine);
         return new OpenedNode(
@@ -133,6 +145,7 @@ record OpenedNode(
                 schema,
                 timestamps,
                 shards,
+                unsynced,
                 prepared);
     }
 

@@ -2,7 +2,9 @@ package io.helenus.engine.node;
 
 import io.helenus.engine.cluster.gossip.GossipListener;
 import io.helenus.engine.cluster.health.Impairment;
+import io.helenus.engine.cluster.lineage.LostWrites;
 import io.helenus.engine.cluster.lineage.RollbackDetector;
+import io.helenus.engine.cluster.lineage.UnsyncedWrites;
 import io.helenus.engine.cluster.metadata.RestoreGuard;
 import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.maintenance.healing.RollbackCatchUp;
@@ -33,8 +35,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Wires the detection of a rolled-back data directory to the recovery from it; see [io.helenus.engine.cluster.lineage].
-/// The detector runs on the thread `helenus-lineage`, which a node without peers never starts.
+/// Wires the detection of a rolled-back data directory, or of lost unsynced writes, to the catch-up from the other replicas;
+/// see [io.helenus.engine.cluster.lineage]. The detector runs on the thread `helenus-lineage`, which a node without peers never starts.
 final class RollbackRecovery implements NodeService, GossipListener {
     private static final Logger LOG = LoggerFactory.getLogger(RollbackRecovery.class);
     private static final long PEERS_MILLIS = 1_000;
@@ -46,6 +48,7 @@ final class RollbackRecovery implements NodeService, GossipListener {
 
     private final NodeContext node;
     private final OwnShards shards;
+    private final UnsyncedWrites unsynced;
     private final RestoreGuard votes;
     private final Supplier<@Nullable Transfers> transfers;
     private final RowPuller puller;
@@ -56,17 +59,20 @@ final class RollbackRecovery implements NodeService, GossipListener {
     private final CompletableFuture<Void> caughtUp = new CompletableFuture<>();
     private volatile @Nullable RollbackCatchUp catchUp;
     private volatile boolean isInCluster;
+    private volatile boolean isChecked;
     private volatile long enteredNanos;
 
     RollbackRecovery(
             NodeContext node,
             OwnShards shards,
+            UnsyncedWrites unsynced,
             RestoreGuard votes,
             Supplier<@Nullable Transfers> transfers,
             RowPuller puller)
             throws IOException {
         this.node = node;
         this.shards = shards;
+        this.unsynced = unsynced;
         this.votes = votes;
         this.transfers = transfers;
         this.puller = puller;
@@ -88,7 +94,7 @@ final class RollbackRecovery implements NodeService, GossipListener {
                 node.tasks()
                         .define(
                                 "rollback_catch_up",
-                                "Catching up after a rollback of the data directory")
+                                "Catching up after a rollback or the loss of unsynced writes")
                         .runOn(work ->
                                 Objects.requireNonNull(transfers.get())
                                         .environment()
@@ -99,13 +105,38 @@ final class RollbackRecovery implements NodeService, GossipListener {
         node.messenger().onStart(this::closeGate);
     }
 
+    @Override
+    public void prepare() {
+        LostWrites lost = unsynced.lost();
+        if (lost.isEmpty()) {
+            return;
+        }
+        boolean hasSources = !detector.peers().isEmpty();
+        LOG.warn(
+                "This node did not shut down cleanly, and may have lost acknowledged writes {}. {} (see manual/cql/consistency.md)",
+                lost.isAll()
+                        ? "that were not synced yet (commitlog_sync: periodic, the default up to release 1.3)"
+                        : "of the keyspaces %s, which had durable_writes = false"
+                                .formatted(lost.keyspaces()),
+                hasSources
+                        ? "It copies them from the other replicas"
+                        : "If it has other replicas, run 'nodetool repair'");
+        if (!hasSources) {
+            unsynced.caughtUp();
+        }
+    }
+
     /// Keeps the replica out of quorums until the peers have confirmed its data directory.
     private void closeGate() {
         node.health().watch(Impairment.ROLLED_BACK, () -> catchUp != null);
         if (detector.isRolledBack()) {
             beginCatchUp();
         } else if (!detector.peers().isEmpty()) {
-            gate.close(_ -> Cause.UNCONFIRMED);
+            if (unsynced.lost().isEmpty()) {
+                gate.close(_ -> Cause.UNCONFIRMED);
+            } else {
+                beginCatchUpAfterCrash();
+            }
             gate.holdIncrements(!isInCluster);
         }
     }
@@ -126,9 +157,15 @@ final class RollbackRecovery implements NodeService, GossipListener {
             // Not on the owner, which may be waiting for the disk.
             openUnlessRolledBack();
         }
-        if (catchUp != null) {
+        RollbackCatchUp running = catchUp;
+        if (running != null) {
             task.wake();
-            await(caughtUp, CATCH_UP_MILLIS);
+            // After a crash, reads only need to know the live replicas, which they prefer.
+            await(
+                    caughtUp,
+                    running.isRollback()
+                            ? CATCH_UP_MILLIS
+                            : TimeUnit.NANOSECONDS.toMillis(DISCOVERY_NANOS));
         }
     }
 
@@ -155,6 +192,7 @@ final class RollbackRecovery implements NodeService, GossipListener {
     }
 
     private synchronized void openUnlessRolledBack() {
+        isChecked = true;
         if (catchUp == null) {
             gate.open();
         }
@@ -162,17 +200,39 @@ final class RollbackRecovery implements NodeService, GossipListener {
 
     private synchronized void beginCatchUp() {
         RollbackCatchUp begun =
-                new RollbackCatchUp(Objects.requireNonNull(transfers.get()), puller);
+                RollbackCatchUp.afterRollback(Objects.requireNonNull(transfers.get()), puller);
         catchUp = begun;
         gate.close(table -> begun.isComplete(table) ? null : cause(begun, table));
         resumeCatchUp();
     }
 
+    private synchronized void beginCatchUpAfterCrash() {
+        RollbackCatchUp begun =
+                RollbackCatchUp.afterCrash(
+                        Objects.requireNonNull(transfers.get()), puller, unsynced.lost());
+        catchUp = begun;
+        long begunNanos = node.nanoTime().getAsLong();
+        gate.close(table -> causeAfterCrash(begun, table, begunNanos));
+    }
+
+    /// Reads are held back until gossip has told the coordinators to prefer other replicas.
+    private @Nullable Cause causeAfterCrash(RollbackCatchUp running, UUID table, long begunNanos) {
+        if (isChecked && running.isComplete(table)) {
+            return null;
+        }
+        if (!isChecked || node.nanoTime().getAsLong() - begunNanos < DISCOVERY_NANOS) {
+            return Cause.UNCONFIRMED;
+        }
+        return running.isWaiting(table) ? Cause.LOST_WRITES_DEGRADED : Cause.LOST_WRITES;
+    }
+
+    private boolean hasFoundPeers() {
+        return isInCluster && node.nanoTime().getAsLong() - enteredNanos > DISCOVERY_NANOS;
+    }
+
     private Cause cause(RollbackCatchUp running, UUID table) {
         boolean isDegraded =
-                isInCluster
-                        && node.nanoTime().getAsLong() - enteredNanos > DISCOVERY_NANOS
-                        && (running.isWaiting(table) || detector.isPeerRolledBack());
+                hasFoundPeers() && (running.isWaiting(table) || detector.isPeerRolledBack());
         return isDegraded ? Cause.ROLLED_BACK_DEGRADED : Cause.ROLLED_BACK;
     }
 
@@ -181,7 +241,7 @@ final class RollbackRecovery implements NodeService, GossipListener {
         if (running == null) {
             return Next.IDLE;
         }
-        if (!running.run()) {
+        if (!running.run(hasFoundPeers())) {
             return Next.failed(running.obstacle());
         }
         Callbacks.executeUnlessClosed(owner, () -> finish(running));
@@ -190,10 +250,15 @@ final class RollbackRecovery implements NodeService, GossipListener {
 
     private void finish(RollbackCatchUp ended) {
         if (ended.equals(catchUp)) {
-            detector.caughtUp();
+            if (ended.isRollback()) {
+                detector.caughtUp();
+            }
+            unsynced.caughtUp();
             catchUp = null;
-            gate.open();
-            LOG.info("This node has caught up after the rollback of its data directory");
+            if (ended.isRollback() || isChecked) {
+                gate.open();
+            }
+            LOG.info("This node has caught up after {}", ended.event());
             caughtUp.complete(null);
         }
     }
@@ -226,10 +291,12 @@ final class RollbackRecovery implements NodeService, GossipListener {
         return running == null
                 ? List.of()
                 : List.of(
-                        "This node is catching up after a rollback of its data directory"
+                        "This node is catching up after "
+                                + running.event()
                                 + (running.obstacle().isEmpty()
                                         ? ""
-                                        : "; last delayed by " + running.obstacle()));
+                                        : "; it last had to wait because of "
+                                                + running.obstacle()));
     }
 
     @Override

@@ -13,6 +13,7 @@
 /// | `DataDirectory`, `DirectoryParts` | the directory lock and the startup consistency check |
 /// | `NodeStorage`, `NodeCompaction`, `StoredTables`, `ShortageRetry` | storage, compaction and the life cycle of tables |
 /// | `NodeMetadata`, `NodeReplicas` | the metadata log, the node's identity, and replica placement |
+/// | `MetadataCatchUp` | fetches the schema of a commit log that is ahead of the metadata log, before replay |
 /// | `NodeSchema` | the schema service and user-defined functions |
 /// | `NodeReplication` | the coordinator, and the `NodeContext` around it |
 /// | `NodePeers`, `NodeInternode`, `NodeGossip`, `SeedDiscovery` | internode messaging, gossip, and finding the cluster |
@@ -22,7 +23,7 @@
 /// | `ClientService`, `ClusterEvents`, `NodeAdmin` | the native protocol port, its topology events, the admin port |
 /// | `SavedStatements`, `NodeTimestamps` | persist prepared statements and the latest write timestamp |
 /// | `FailureGuard`, `ServingStop` | disk failure policies and free space; stop a node with unsafe metadata |
-/// | `RollbackRecovery` | detects an old data directory, and catches up |
+/// | `RollbackRecovery` | detects an old data directory or lost unsynced writes, and catches up |
 /// | `NodeUpkeep` | periodic tasks |
 ///
 /// Threads come from [io.helenus.engine.node.threads].

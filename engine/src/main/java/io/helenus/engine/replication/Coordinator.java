@@ -28,6 +28,7 @@ import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.WriteBatch;
 import io.helenus.engine.storage.WriteOutcome;
 import io.helenus.engine.storage.incarnation.EndedIncarnationException;
+import io.helenus.engine.storage.write.Durability;
 import io.helenus.engine.storage.write.StorageFullException;
 import io.helenus.engine.util.clock.MonotonicClock;
 import io.helenus.sstable.file.CorruptSSTableException;
@@ -166,7 +167,7 @@ public final class Coordinator {
         }
         try {
             if (!storage.mayWrite()) {
-                defer(new WriteBatch().add(table.store(), mutation), false, end);
+                defer(new WriteBatch().add(table.store(), mutation), Durability.CONFIGURED, end);
             } else if (parts.writes.write(table.store(), mutation, end) == WriteOutcome.APPLIED) {
                 return true;
             }
@@ -190,7 +191,7 @@ public final class Coordinator {
                     ? parts.loggedBatches.write(batch, end)
                     : parts.replicatedWrites.write(batch, end);
         }
-        return writeAlone(batch, false, end);
+        return writeAlone(batch, Durability.CONFIGURED, end);
     }
 
     /// Writes an LWT on the only replica, under its partition lock. The write becomes visible after its fsync.
@@ -207,15 +208,16 @@ public final class Coordinator {
             throw parts.failures.refused(
                     new EndedIncarnationException(ended.toString()), end.consistency(), end.type());
         }
-        return writeAlone(batch, true, end);
+        return writeAlone(batch, Durability.DURABLE, end);
     }
 
     /// Writes to keyspaces that have no other replica.
-    private boolean writeAlone(MutationBatch batch, boolean forced, WriteCompletion end) {
+    private boolean writeAlone(MutationBatch batch, Durability durability, WriteCompletion end) {
         try {
             if (!storage.mayWrite()) {
-                defer(batch.writes(), forced, end);
-            } else if (parts.writes.write(batch.writes(), forced, end) == WriteOutcome.APPLIED) {
+                defer(batch.writes(), durability, end);
+            } else if (parts.writes.write(batch.writes(), durability, end)
+                    == WriteOutcome.APPLIED) {
                 return true;
             }
             return pending(batch.keyspaces(), end);
@@ -247,11 +249,9 @@ public final class Coordinator {
     }
 
     /// Queues a write until storage has caught up. The request stays in flight, which applies backpressure to its client.
-    ///
-    /// @param forced whether the write becomes visible only after its fsync
-    private void defer(WriteBatch borrowed, boolean forced, WriteCompletion end) {
+    private void defer(WriteBatch borrowed, Durability durability, WriteCompletion end) {
         end.heldBack();
-        parts.writes.enqueue(borrowed.copy(), forced, end);
+        parts.writes.enqueue(borrowed.copy(), durability, end);
     }
 
     /// Writes the counter shards that increments have been resolved to.
@@ -260,7 +260,7 @@ public final class Coordinator {
     boolean writeResolved(WriteBatch batch, WriteCompletion end) {
         try {
             if (!storage.mayWrite()) {
-                defer(batch, false, end);
+                defer(batch, Durability.CONFIGURED, end);
                 return false;
             }
             WriteOutcome outcome =
@@ -281,7 +281,7 @@ public final class Coordinator {
     /// Adds to counters of one partition.
     ///
     /// @param reads of this thread; not in use
-    /// @param increments a mutation with [io.helenus.engine.storage.mutation.MutationWriter#increments]
+    /// @param increments a mutation with additions to counters
     /// @param end completed later if this returns false
     /// @return whether it is done
     public boolean add(

@@ -171,6 +171,8 @@ public final class CoordinatorComponents {
                 coordinator::newReads,
                 coordinator::readFailed,
                 locks,
+                storage::recordBytesMax,
+                failures,
                 counterClock,
                 environment.queued());
     }

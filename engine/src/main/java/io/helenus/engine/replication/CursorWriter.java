@@ -13,6 +13,7 @@ import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.lookup.Lookup;
 import io.helenus.engine.storage.mutation.CursorMutations;
 import io.helenus.engine.storage.mutation.WriteCallback;
+import io.helenus.engine.storage.write.Durability;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowCursor;
 import java.io.IOException;
@@ -42,7 +43,7 @@ public final class CursorWriter {
     private final TableStore table;
     private final long schemaEpoch;
     private final int mutationBytesMax;
-    private ByteWriter batch = WritePayload.begin(false);
+    private ByteWriter batch = WritePayload.begin(Durability.CONFIGURED);
     private int batchCount;
 
     CursorWriter(ReplicaWriter writes, Timer timer, TableStore table, long schemaEpoch) {
@@ -86,7 +87,7 @@ public final class CursorWriter {
             return;
         }
         byte[] payload = batch.toArray();
-        batch = WritePayload.begin(false);
+        batch = WritePayload.begin(Durability.CONFIGURED);
         batchCount = 0;
         for (int attempt = 1; ; attempt++) {
             Completion written = new Completion();

@@ -20,15 +20,6 @@ record CommitLogEvents(StorageListener listener, FlushScheduler flushes)
     }
 
     @Override
-    public void onArchiveFailure(Path segment, Exception failure) {
-        listener.onCommitLogDelay(
-                new CommitLogException(
-                        "Cannot archive commit log segment %s, which is kept: %s"
-                                .formatted(segment, failure.getMessage()),
-                        failure));
-    }
-
-    @Override
     public void onUnknownRecords(Path keptAs) {
         listener.onUnknownWrites(keptAs);
     }

@@ -161,6 +161,7 @@ final class FlushWriter {
                             : fragments.newDraft(options));
         }
         drafts.getLast().keepInPageCache();
+        drafts.getLast().writer().bypassPageCacheForLargeBlocks();
         return drafts.getLast();
     }
 

@@ -4,6 +4,7 @@ import io.helenus.commitlog.CommitLog;
 import io.helenus.commitlog.RecordBuffer;
 import io.helenus.engine.storage.memtable.Memtable;
 import io.helenus.engine.storage.mutation.WriteCallback;
+import io.helenus.engine.storage.write.WriteLog;
 import io.helenus.engine.util.threads.CurrentLoop;
 import io.helenus.engine.util.threads.HandoffLoop;
 import java.lang.ref.WeakReference;
@@ -13,12 +14,12 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 
-/// Collects the writes of one event loop into [LoopRecord]s, and submits them at the end of the loop's turn. Confined to
-/// that loop, which has one appender for the writes that need an fsync and one for the others.
+/// Collects the writes of one event loop into [PendingRecord]s, and submits them at the end of the loop's turn. Confined to
+/// that loop, which has one appender for the writes that need a sync and one for the others.
 ///
-/// The former go to the commit log's sync agent. A [HandoffLoop] appends the latter itself, unless that is likely to wait
-/// for the disk; otherwise they go to the write agent. While that agent has a record, the next goes on growing until the
-/// first is back, so a busy loop pays for few thread switches.
+/// The loop appends to a buffered log itself. With `periodic` an append can wait for the disk, so only a [HandoffLoop] does
+/// it, and only while that is unlikely. Other records go to the write agent, as do those that find no space. While that
+/// agent has a record, the next goes on growing until the first is back, so a busy loop pays for few thread switches.
 final class LogAppender {
     /// Bounds the time for which applying one record occupies the loop.
     private static final int RECORD_BYTES_MAX = 128 << 10;
@@ -32,45 +33,46 @@ final class LogAppender {
     private static final ThreadLocal<LogAppender> UNSYNCED = new ThreadLocal<>();
     private static final ThreadLocal<LogAppender> SYNCED = new ThreadLocal<>();
 
-    private final LoggedWrites writes;
+    private final WriteLog writeLog;
     private final CommitLog log;
     private final Executor loop;
     private final @Nullable HandoffLoop appendingLoop;
-    private final boolean isSynced;
+    private final boolean needsSync;
     private final int bytesMax;
-    private final Deque<LoopRecord> ready = new ArrayDeque<>();
-    private final Deque<LoopRecord> idle = new ArrayDeque<>();
+    private final Deque<PendingRecord> ready = new ArrayDeque<>();
+    private final Deque<PendingRecord> appended = new ArrayDeque<>();
+    private final Deque<PendingRecord> idle = new ArrayDeque<>();
 
     /// A stream of large writes reuses these, and the garbage collector frees them afterwards.
-    private final Deque<WeakReference<LoopRecord>> surplus = new ArrayDeque<>();
+    private final Deque<WeakReference<PendingRecord>> surplus = new ArrayDeque<>();
 
     private final Runnable endOfTurn = this::endTurn;
-    private @Nullable LoopRecord open;
+    private @Nullable PendingRecord open;
     private int queued; // for the write agent
     private boolean isEndOfTurnPlanned;
 
-    private LogAppender(LoggedWrites writes, CommitLog log, Executor loop, boolean isSynced) {
-        this.writes = writes;
-        this.log = log;
+    private LogAppender(WriteLog writeLog, Executor loop, boolean needsSync) {
+        this.writeLog = writeLog;
+        log = writeLog.commitLog();
         this.loop = loop;
-        this.isSynced = isSynced;
-        appendingLoop = !isSynced && loop instanceof HandoffLoop handoff ? handoff : null;
+        this.needsSync = needsSync;
+        appendingLoop = !log.isBuffered() && loop instanceof HandoffLoop handoff ? handoff : null;
         bytesMax = Math.min(RECORD_BYTES_MAX, log.options().recordBytesMax());
     }
 
     /// Null unless the calling thread is an event loop.
     ///
-    /// @param isSynced whether the writes are applied only after an fsync
+    /// @param needsSync whether the writes are applied only after a sync
     @SuppressWarnings("ReferenceEquality")
-    static @Nullable LogAppender current(LoggedWrites writes, CommitLog log, boolean isSynced) {
+    static @Nullable LogAppender current(WriteLog log, boolean needsSync) {
         Executor loop = CurrentLoop.executor();
         if (loop == null) {
             return null;
         }
-        ThreadLocal<LogAppender> current = isSynced ? SYNCED : UNSYNCED;
+        ThreadLocal<LogAppender> current = needsSync ? SYNCED : UNSYNCED;
         LogAppender known = current.get();
-        if (known == null || known.log != log || known.loop != loop) {
-            known = new LogAppender(writes, log, loop, isSynced);
+        if (known == null || known.writeLog != log || known.loop != loop) {
+            known = new LogAppender(log, loop, needsSync);
             current.set(known);
         }
         return known;
@@ -105,25 +107,41 @@ final class LogAppender {
     /// Copies a mutation. It is applied, and the callback is called, in a later task of the loop.
     ///
     /// @param memtable whose write group the caller has entered
+    /// @param callback null if more parts of the same write follow
     void add(
             TableStore table,
             Memtable memtable,
             byte[] mutation,
             int offset,
             int length,
-            WriteCallback callback) {
+            @Nullable WriteCallback callback) {
         if (open == null) {
             open = emptyRecord();
         }
         open.add(table, memtable, mutation, offset, length, callback);
     }
 
-    private LoopRecord emptyRecord() {
-        LoopRecord record = idle.poll();
+    /// The same for all parts of a batch.
+    void add(WriteBatch batch, WriteCallback callback) {
+        for (int i = 0; i < batch.count(); i++) {
+            add(
+                    batch.table(i),
+                    batch.memtable(i),
+                    batch.array(i),
+                    batch.offset(i),
+                    batch.length(i),
+                    i == batch.count() - 1 ? callback : null);
+        }
+    }
+
+    private PendingRecord emptyRecord() {
+        PendingRecord record = idle.poll();
         while (record == null && !surplus.isEmpty()) {
             record = surplus.pop().get();
         }
-        return record == null ? new LoopRecord(this) : record;
+        return record == null
+                ? PendingRecord.shared(writeLog, needsSync, loop, this::onReturn)
+                : record;
     }
 
     private void endTurn() {
@@ -131,26 +149,40 @@ final class LogAppender {
         submit();
     }
 
-    /// A store to a page that is being synced can wait for the disk.
     private boolean mayAppendOnLoop() {
-        return appendingLoop != null
-                && queued == 0
-                && !log.isSyncing()
-                && appendingLoop.acceptsCall();
+        if (queued > 0) {
+            return false;
+        }
+        // A store to a mapped page that is being synced can wait for the disk.
+        return appendingLoop == null
+                ? log.isBuffered()
+                : !log.isSyncing() && appendingLoop.acceptsCall();
     }
 
     private void submit() {
         closeOpen();
-        while (appendingLoop != null && !ready.isEmpty() && mayAppendOnLoop()) {
-            LoopRecord record = ready.remove();
-            appendingLoop.call(record.directAppend);
-            if (record.hasOutcome()) {
-                complete(record);
-            } else {
-                queue(record); // the agent waits for prepared space
-            }
+        while (!ready.isEmpty() && mayAppendOnLoop()) {
+            append(ready.remove());
         }
         queueReady();
+        while (!appended.isEmpty()) { // only now, so that they share one sync
+            appended.remove().awaitSync();
+        }
+    }
+
+    private void append(PendingRecord record) {
+        if (appendingLoop == null) {
+            record.directAppend.run();
+        } else {
+            appendingLoop.call(record.directAppend);
+        }
+        if (!record.hasOutcome()) {
+            queue(record); // the agent waits for space
+        } else if (record.lacksSync()) {
+            appended.add(record);
+        } else {
+            complete(record);
+        }
     }
 
     private void closeOpen() {
@@ -166,48 +198,15 @@ final class LogAppender {
         }
     }
 
-    private void queue(LoopRecord record) {
-        if (isSynced) {
-            log.enqueueForSync(record);
-        } else {
-            queued++;
-            log.enqueue(record);
-        }
-    }
-
-    /// Any thread.
-    void markArrival() {
-        writes.markArrival(log);
-    }
-
-    /// Any thread that may wait for the disk.
-    long append(RecordBuffer record) {
-        markArrival();
-        return log.append(record);
-    }
-
-    /// The agent's thread.
-    void onAppended(LoopRecord record, long position) {
-        if (isSynced) {
-            log.whenDurable(position, record);
-        } else {
-            passBack(record);
-        }
-    }
-
-    /// The agent's thread: passes a record back to the loop. If that has ended, its writes must still leave their write
-    /// groups.
-    void passBack(LoopRecord record) {
-        try {
-            loop.execute(record);
-        } catch (RejectedExecutionException _) {
-            record.complete();
-        }
+    private void queue(PendingRecord record) {
+        queued++;
+        record.wasQueued = true;
+        log.enqueue(record);
     }
 
     /// A record is back on the loop.
-    void onReturn(LoopRecord record) {
-        if (isSynced || --queued > 0) {
+    private void onReturn(PendingRecord record) {
+        if (!record.wasQueued || --queued > 0) {
             complete(record);
         } else if (mayAppendOnLoop()) {
             complete(record);
@@ -219,7 +218,7 @@ final class LogAppender {
         }
     }
 
-    private void complete(LoopRecord record) {
+    private void complete(PendingRecord record) {
         record.complete();
         if (idle.size() < IDLE_RECORDS_MAX) {
             idle.push(record);

@@ -9,6 +9,7 @@ import io.helenus.engine.storage.mutation.MutationFormatException;
 import io.helenus.engine.storage.mutation.MutationReader;
 import io.helenus.engine.storage.mutation.WriteCallback;
 import io.helenus.engine.storage.write.ArrivalMarks;
+import io.helenus.engine.storage.write.LaterSchemaException;
 import io.helenus.engine.storage.write.LogOrigin;
 import java.util.Arrays;
 import java.util.UUID;
@@ -144,12 +145,7 @@ final class LogReplay {
                 MutationReader.schemaEpoch(
                         replayed.array(), replayed.offset(part), replayed.length(part));
         if (epoch > known.schemaEpoch()) {
-            throw new IllegalStateException(
-                    "Commit log record at %s was written with the schema of epoch %s, but this node's metadata log ends at epoch %s: the metadata are older than the commit log, or from another node. Restore the metadata and commit log that belong together"
-                            .formatted(
-                                    LogPosition.text(replayed.position()),
-                                    epoch,
-                                    known.schemaEpoch()));
+            throw new LaterSchemaException(replayed.position(), epoch, known.schemaEpoch());
         }
     }
 

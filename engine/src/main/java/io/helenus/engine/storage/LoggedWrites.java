@@ -1,37 +1,37 @@
 package io.helenus.engine.storage;
 
 import io.helenus.commitlog.CommitLog;
-import io.helenus.commitlog.CommitLogBusyException;
-import io.helenus.commitlog.CommitLogException;
-import io.helenus.commitlog.DurabilityCallback;
 import io.helenus.commitlog.RecordBuffer;
 import io.helenus.commitlog.RecordParts;
 import io.helenus.engine.storage.memtable.Memtable;
 import io.helenus.engine.storage.mutation.MutationReader;
 import io.helenus.engine.storage.mutation.WriteCallback;
 import io.helenus.engine.storage.write.ArrivalMarks;
+import io.helenus.engine.storage.write.Durability;
 import io.helenus.engine.storage.write.MissingViewUpdatesException;
+import io.helenus.engine.storage.write.WriteLog;
 import io.helenus.engine.storage.write.WriteRefusals;
 import io.helenus.engine.util.threads.CurrentLoop;
 import io.helenus.engine.util.threads.LatencySensitiveThreads;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
-/// The write path: each write enters the write groups of its tables, is appended to the commit log, and is then applied
-/// to the memtables. Thread-safe.
+/// The write path: each write enters the write groups of its tables, is appended to the commit log, waits for a sync if its
+/// [Durability] requires one, and is then applied to the memtables. Thread-safe.
 ///
-/// | write | appended by | applied by |
-/// |---|---|---|
-/// | on an event loop, in a [LoopRecord] | that loop or an agent: see [LogAppender] | that loop |
-/// | any other that needs an fsync | the sync agent | the sync agent |
-/// | too large for a [LoopRecord], or on another of the [LatencySensitiveThreads] | the write agent | the write agent |
-/// | on any other thread | that thread | that thread |
+/// The small writes of an event loop's turn share a record ([LogAppender]); any other write has its own. The caller's thread
+/// appends a record unless it would have to wait and must not; the log's write agent does it then. A write that had to wait
+/// is applied by its event loop, or else by an agent.
 ///
 /// Every mutation passes through here, so this is the one place that discards those of an ended incarnation.
 final class LoggedWrites {
+    private static final int SMALL_PARTS_MAX = 16;
+    private static final int SMALL_BYTES_MAX = 32 << 10;
+
     private final WriteRefusals refusals;
     private final FlushScheduler flushes;
-    private volatile @Nullable CommitLog log; // null until it is replayed
+    private volatile @Nullable WriteLog log; // null until it is replayed
     private volatile @Nullable ArrivalMarks marks; // null unless the log is archived
 
     LoggedWrites(WriteRefusals refusals, FlushScheduler flushes) {
@@ -41,71 +41,66 @@ final class LoggedWrites {
 
     /// All that the log had is in the tables.
     void begin(CommitLog replayed) {
-        log = replayed;
+        log = new WriteLog(replayed, () -> marks);
     }
 
     void markArrivals(ArrivalMarks with) {
         marks = with;
     }
 
-    void markArrival(CommitLog appendTo) {
-        ArrivalMarks wanted = marks;
-        if (wanted != null) {
-            wanted.appendIfDue(appendTo);
-        }
+    boolean syncsEveryWrite() {
+        WriteLog opened = log;
+        return opened != null && opened.needsSync(Durability.CONFIGURED);
     }
 
-    /// Whether every write is applied after it has been forced.
-    boolean isForcedFirst() {
-        CommitLog opened = log;
-        return opened != null && opened.acknowledgesAfterForce();
-    }
-
-    /// Complete when everything appended so far is durable.
+    /// Completes when everything appended so far is durable.
     CompletableFuture<Void> sync() {
-        CommitLog opened = log;
-        if (opened == null || opened.isDurable(opened.position())) {
-            return CompletableFuture.completedFuture(null);
-        }
-        CompletableFuture<Void> durable = new CompletableFuture<>();
-        opened.whenDurable(
-                opened.position(),
-                new DurabilityCallback() {
-                    @Override
-                    public void onDurable(long position) {
-                        durable.complete(null);
-                    }
-
-                    @Override
-                    public void onFailure(long position, CommitLogException failure) {
-                        durable.completeExceptionally(failure);
-                    }
-                });
-        return durable;
+        WriteLog opened = log;
+        return opened == null ? CompletableFuture.completedFuture(null) : opened.sync();
     }
 
     /// One mutation.
     WriteOutcome write(
             TableStore table, byte[] mutation, int offset, int length, WriteCallback later) {
-        boolean isDurable = table.settings().durableWrites();
-        boolean forced = isDurable && isForcedFirst();
-        if (forced || table.changeLog() != null) {
-            return write(new WriteBatch().add(table, mutation, offset, length), forced, later);
+        return table.changeLog() == null
+                ? writeSingle(table, mutation, offset, length, Durability.CONFIGURED, later)
+                : write(
+                        new WriteBatch().add(table, mutation, offset, length),
+                        Durability.CONFIGURED,
+                        later);
+    }
+
+    /// Several mutations, and the log rows of their changes, as one record.
+    WriteOutcome write(WriteBatch batch, Durability durability, WriteCallback later) {
+        if (!batch.mayHaveChanges()) {
+            return batch.isSingle()
+                    ? writeSingle(
+                            batch.table(0),
+                            batch.array(0),
+                            batch.offset(0),
+                            batch.length(0),
+                            durability,
+                            later)
+                    : writeBatch(batch, durability, later);
         }
-        return writeSingle(table, isDurable, mutation, offset, length, later);
+        WriteBatch all = batch.withLogRows();
+        try {
+            return writeBatch(all, durability, later);
+        } catch (IllegalStateException e) {
+            if (!all.hasClosedTable() || batch.hasClosedTable()) {
+                throw e;
+            }
+            return writeBatch(batch.withLogRows(), durability, later); // a feed was disabled
+        }
     }
 
-    WriteOutcome writeUnlogged(TableStore table, byte[] mutation, int length, WriteCallback later) {
-        return writeSingle(table, false, mutation, 0, length, later);
-    }
-
-    /// One mutation that needs no fsync, no change feed row and no view update. Allocates nothing.
+    /// One mutation without a change feed row or a view update. Allocates nothing on an event loop.
     private WriteOutcome writeSingle(
             TableStore table,
-            boolean isDurable,
             byte[] mutation,
             int offset,
             int length,
+            Durability durability,
             WriteCallback later) {
         requireResolved(mutation, offset);
         refusals.requireNone();
@@ -119,49 +114,114 @@ final class LoggedWrites {
             memtable.group().leave();
             throw new MissingViewUpdatesException(table.toString());
         }
-        if (isDurable) {
-            CommitLog appendTo = requireLog(memtable);
-            try {
-                appendTo.requireAppendable(RecordBuffer.recordBytes(1, length));
-                LogAppender appender = LogAppender.current(this, appendTo, false);
-                if (appender != null && appender.reserve(1, length)) {
-                    appender.add(table, memtable, mutation, offset, length, later);
-                    return WriteOutcome.LATER;
-                }
-                if (mustQueue()) {
-                    WriteBatch single = new WriteBatch().add(table, mutation, offset, length);
-                    new QueuedWrite(this, appendTo, single.copyIn(memtable), false, later)
-                            .enqueue();
-                    return WriteOutcome.LATER;
-                }
-                markArrival(appendTo);
-                memtable.group()
-                        .logged(
-                                appendTo.append(
-                                        table.idHigh(), table.idLow(), mutation, offset, length));
-            } catch (CommitLogBusyException e) {
-                memtable.group().leave();
-                WriteBatch copy = new WriteBatch().add(table, mutation, offset, length).copy();
-                retry(appendTo, copy, later);
-                return WriteOutcome.LATER;
-            } catch (RuntimeException e) {
-                memtable.group().leave();
-                throw e;
-            }
+        if (durability == Durability.UNLOGGED || !table.settings().durableWrites()) {
+            return outcome(memtable.apply(mutation, offset, length, later));
         }
-        return memtable.apply(mutation, offset, length, later)
-                ? WriteOutcome.APPLIED
-                : WriteOutcome.LATER;
+        try {
+            LogAppender appender = reserveShared(1, length, durability);
+            if (appender != null) {
+                appender.add(table, memtable, mutation, offset, length, later);
+                return WriteOutcome.LATER;
+            }
+        } catch (RuntimeException e) {
+            memtable.group().leave();
+            throw e;
+        }
+        return writeEntered(
+                new WriteBatch().addEntered(table, memtable, mutation, offset, length),
+                durability,
+                later);
     }
 
-    private static boolean mustQueue() {
-        return LatencySensitiveThreads.includesCurrent() || CurrentLoop.executor() != null;
+    private WriteOutcome writeBatch(WriteBatch batch, Durability durability, WriteCallback later) {
+        for (int i = 0; i < batch.count(); i++) {
+            requireResolved(batch.array(i), batch.offset(i));
+        }
+        refusals.requireNone();
+        flushes.refuseIfFull();
+        batch.enter();
+        if (batch.firstEnded() != null) {
+            batch.leave(0, batch.count());
+            return writeBatch(batch.withoutEnded(), durability, later);
+        }
+        try {
+            batch.requireFollowed();
+            LogAppender appender =
+                    durability != Durability.UNLOGGED && batch.logsAllParts()
+                            ? reserveShared(batch.count(), batch.bytes(), durability)
+                            : null;
+            if (appender != null) {
+                appender.add(batch, later);
+                return WriteOutcome.LATER;
+            }
+        } catch (RuntimeException e) {
+            batch.leave(0, batch.count());
+            throw e;
+        }
+        return writeEntered(batch, durability, later);
     }
 
-    private CommitLog requireLog(Memtable entered) {
-        CommitLog opened = log;
+    /// Reserves space in the record that the calling event loop's writes share.
+    ///
+    /// @return null if the write needs a record of its own
+    private @Nullable LogAppender reserveShared(int parts, long bytes, Durability durability) {
+        WriteLog to = requireLog();
+        to.commitLog().requireAppendable(RecordBuffer.recordBytes(parts, bytes));
+        LogAppender appender = LogAppender.current(to, to.needsSync(durability));
+        return appender != null && appender.reserve(parts, bytes) ? appender : null;
+    }
+
+    /// Writes a batch that has entered its write groups and shares no record.
+    private WriteOutcome writeEntered(
+            WriteBatch batch, Durability durability, WriteCallback later) {
+        try {
+            if (durability != Durability.UNLOGGED && !appendOwn(batch, durability, later)) {
+                return WriteOutcome.LATER;
+            }
+        } catch (RuntimeException e) {
+            batch.leave(0, batch.count());
+            throw e;
+        }
+        return outcome(BatchWrite.apply(batch, 0, batch.count(), later));
+    }
+
+    /// @return true if the batch may be applied now; otherwise a [PendingRecord] has taken it over
+    private boolean appendOwn(WriteBatch batch, Durability durability, WriteCallback later) {
+        RecordParts record = batch.loggedParts();
+        if (record.count() == 0) {
+            return true;
+        }
+        WriteLog to = requireLog();
+        to.commitLog().requireAppendable(record.recordBytes());
+        boolean needsSync = to.needsSync(durability);
+        Executor loop = CurrentLoop.executor();
+        // The caller of a synced write expects to go on, and to give up at its deadline.
+        boolean mayWait = !needsSync && loop == null && !LatencySensitiveThreads.includesCurrent();
+        long position = mayWait || to.commitLog().isBuffered() ? to.tryAppend(record) : 0;
+        if (position != 0 && !needsSync) {
+            batch.logged(position);
+            return true;
+        }
+        Executor home = loop == null ? agentFor(to.commitLog(), record, needsSync) : loop;
+        PendingRecord pending = PendingRecord.of(to, needsSync, home, batch.copy(), later);
+        if (position == 0) {
+            to.commitLog().enqueue(pending);
+        } else {
+            pending.onAppended(position);
+        }
+        return false;
+    }
+
+    /// The agent that a record has waited for applies it, unless that would noticeably delay the next sync.
+    private static Executor agentFor(CommitLog log, RecordParts record, boolean needsSync) {
+        boolean isSmall =
+                record.count() <= SMALL_PARTS_MAX && record.recordBytes() <= SMALL_BYTES_MAX;
+        return needsSync && !isSmall ? log::offload : Runnable::run;
+    }
+
+    private WriteLog requireLog() {
+        WriteLog opened = log;
         if (opened == null) {
-            entered.group().leave();
             throw new IllegalStateException("Storage has not been started");
         }
         return opened;
@@ -175,126 +235,7 @@ final class LoggedWrites {
         }
     }
 
-    /// Several mutations, and the log rows of their changes, as one record.
-    ///
-    /// @param forced applied after that has been forced
-    WriteOutcome write(WriteBatch batch, boolean forced, WriteCallback later) {
-        if (!batch.mayHaveChanges()) {
-            if (!forced && batch.isSingle()) {
-                TableStore table = batch.table(0);
-                return writeSingle(
-                        table,
-                        table.settings().durableWrites(),
-                        batch.array(0),
-                        batch.offset(0),
-                        batch.length(0),
-                        later);
-            }
-            return writeRecord(batch, forced, later);
-        }
-        WriteBatch all = batch.withLogRows();
-        try {
-            return writeRecord(all, forced, later);
-        } catch (IllegalStateException e) {
-            if (!all.hasClosedTable() || batch.hasClosedTable()) {
-                throw e;
-            }
-            return writeRecord(batch.withLogRows(), forced, later); // a feed was disabled meanwhile
-        }
-    }
-
-    private WriteOutcome writeRecord(WriteBatch batch, boolean forced, WriteCallback later) {
-        for (int i = 0; i < batch.count(); i++) {
-            requireResolved(batch.array(i), batch.offset(i));
-        }
-        refusals.requireNone();
-        flushes.refuseIfFull();
-        batch.enter();
-        if (batch.firstEnded() != null) {
-            batch.leave(0, batch.count());
-            return writeRecord(batch.withoutEnded(), forced, later);
-        }
-        RecordParts parts;
-        try {
-            batch.requireFollowed();
-            parts = batch.loggedParts();
-        } catch (RuntimeException e) {
-            batch.leave(0, batch.count());
-            throw e;
-        }
-        if (parts.count() > 0) {
-            CommitLog appendTo = log;
-            if (appendTo == null) {
-                batch.leave(0, batch.count());
-                throw new IllegalStateException("Storage has not been started");
-            }
-            try {
-                appendTo.requireAppendable(parts.recordBytes());
-                if (forced || mustQueue()) {
-                    enqueue(appendTo, batch, parts, forced, later);
-                    return WriteOutcome.LATER;
-                }
-                markArrival(appendTo);
-                batch.logged(appendTo.append(parts));
-            } catch (CommitLogBusyException e) {
-                batch.leave(0, batch.count());
-                retry(appendTo, batch.copy(), later);
-                return WriteOutcome.LATER;
-            } catch (RuntimeException e) {
-                batch.leave(0, batch.count());
-                throw e;
-            }
-        }
-        return new PendingWrite(batch, later).apply() ? WriteOutcome.APPLIED : WriteOutcome.LATER;
-    }
-
-    private void enqueue(
-            CommitLog to,
-            WriteBatch batch,
-            RecordParts parts,
-            boolean forced,
-            WriteCallback later) {
-        boolean mayShareRecord = parts.count() == batch.count();
-        LogAppender appender = mayShareRecord ? LogAppender.current(this, to, forced) : null;
-        if (appender == null || !appender.reserve(batch.count(), batch.bytes())) {
-            new QueuedWrite(this, to, batch.copy(), forced, later).enqueue();
-            return;
-        }
-        if (batch.count() == 1) {
-            addParts(appender, batch, later);
-        } else if (forced) {
-            addParts(appender, batch, new SyncedWrite(batch.copy(), later));
-        } else {
-            PendingWrite all = new PendingWrite(batch, later);
-            addParts(appender, batch, all);
-            all.leaveToOthers();
-        }
-    }
-
-    private static void addParts(LogAppender appender, WriteBatch batch, WriteCallback callback) {
-        for (int i = 0; i < batch.count(); i++) {
-            appender.add(
-                    batch.table(i),
-                    batch.memtable(i),
-                    batch.array(i),
-                    batch.offset(i),
-                    batch.length(i),
-                    callback);
-        }
-    }
-
-    /// Writes again when the log has prepared room.
-    private void retry(CommitLog to, WriteBatch copy, WriteCallback later) {
-        to.whenMayAppend(
-                (int) copy.bytes(),
-                () -> {
-                    try {
-                        if (writeRecord(copy, false, later) == WriteOutcome.APPLIED) {
-                            later.applied();
-                        }
-                    } catch (RuntimeException e) {
-                        later.failed(e);
-                    }
-                });
+    private static WriteOutcome outcome(boolean isApplied) {
+        return isApplied ? WriteOutcome.APPLIED : WriteOutcome.LATER;
     }
 }

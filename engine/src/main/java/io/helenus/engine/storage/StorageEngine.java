@@ -23,13 +23,16 @@ import io.helenus.engine.storage.lookup.Lookup;
 import io.helenus.engine.storage.manifest.ManifestEdit;
 import io.helenus.engine.storage.memtable.MemtableMemory;
 import io.helenus.engine.storage.memtable.MemtableReaders;
+import io.helenus.engine.storage.mutation.MutationReader;
 import io.helenus.engine.storage.mutation.WriteCallback;
 import io.helenus.engine.storage.read.NodeReadWork;
 import io.helenus.engine.storage.read.ReadWork;
 import io.helenus.engine.storage.read.ScanMemory;
 import io.helenus.engine.storage.tombstone.SpanCache;
 import io.helenus.engine.storage.write.ArrivalMarks;
+import io.helenus.engine.storage.write.Durability;
 import io.helenus.engine.storage.write.LogOrigin;
+import io.helenus.engine.storage.write.SchemaGate;
 import io.helenus.engine.storage.write.WriteRefusals;
 import io.helenus.engine.util.shortcut.Shortcuts;
 import io.helenus.engine.util.throttle.StoragePacer;
@@ -61,8 +64,8 @@ import org.jspecify.annotations.Nullable;
 /// write and read, and tables may be added and removed.
 ///
 /// **A write** enters the table's write group, is appended to the commit log, is applied to the memtable and leaves the
-/// group. In sync mode `periodic` all of this happens within the call, unless another thread is writing to the same
-/// stripe, or the caller is an event loop or the like. [LoggedWrites] lists the threads that do it in the other cases.
+/// group. If it needs no sync, all of this happens within the call, unless another thread is writing to the same
+/// stripe, or the caller is an event loop or the like. [LoggedWrites] says which threads do it in the other cases.
 ///
 /// **Flushes** run on the environment's executor. The largest memtable is flushed when memtables use half of their
 /// budget. When the commit log exceeds its limit, the memtables that hold its oldest segments are flushed. [#tick]
@@ -83,6 +86,7 @@ public final class StorageEngine implements AutoCloseable {
     private final StoragePacer pacer;
     private final DataVolume volume;
     private final WriteRefusals refusals = new WriteRefusals();
+    public final SchemaGate schemaGate = new SchemaGate();
     private final Shortcuts shortcuts = new Shortcuts();
     private final NodeReadWork readWork = new NodeReadWork();
     private final LoggedWrites writes;
@@ -449,7 +453,7 @@ public final class StorageEngine implements AutoCloseable {
 
     // ---- Writing
 
-    /// Writes one mutation.
+    /// Writes one mutation, as durably as `commitlog_sync` says.
     ///
     /// @param later notified if this returns `LATER`
     /// @throws CommitLogException if the log has failed or is full: nothing was written
@@ -460,36 +464,31 @@ public final class StorageEngine implements AutoCloseable {
 
     public WriteOutcome write(
             TableStore table, byte[] mutation, int offset, int length, WriteCallback later) {
+        if (!schemaGate.admits(MutationReader.schemaEpoch(mutation, offset, length))) {
+            return write(new WriteBatch().add(table, mutation, offset, length), later);
+        }
         return writes.write(table, mutation, offset, length, later);
-    }
-
-    /// Applies one mutation without the commit log, for state that may be lost when the node stops.
-    public WriteOutcome writeUnlogged(
-            TableStore table, byte[] mutation, int length, WriteCallback later) {
-        return writes.writeUnlogged(table, mutation, length, later);
-    }
-
-    /// Writes one mutation and applies it after it has been fsynced, whatever the log's sync mode is.
-    /// Always `LATER` if the table's writes are durable.
-    public WriteOutcome writeForced(
-            TableStore table, byte[] mutation, int offset, int length, WriteCallback later) {
-        return writeForced(new WriteBatch().add(table, mutation, offset, length), later);
     }
 
     /// Writes several mutations as one record of the log. They become visible one by one.
     public WriteOutcome write(WriteBatch batch, WriteCallback later) {
-        return writes.write(batch, writes.isForcedFirst(), later);
+        return write(batch, Durability.CONFIGURED, later);
     }
 
-    /// The same, applied after it has been fsynced, and in its order: who sees a part sees those before it.
-    public WriteOutcome writeForced(WriteBatch batch, WriteCallback later) {
-        if (!syncedWriteObservers.isEmpty()) {
+    public WriteOutcome write(WriteBatch batch, Durability durability, WriteCallback later) {
+        if (!schemaGate.admits(batch.schemaEpoch())) {
+            WriteBatch copy = batch.copy();
+            BooleanSupplier again = () -> write(copy, durability, later) == WriteOutcome.APPLIED;
+            schemaGate.hold(copy.schemaEpoch(), copy.bytes(), again, later);
+            return WriteOutcome.LATER;
+        }
+        if (durability == Durability.DURABLE && !syncedWriteObservers.isEmpty()) {
             syncedWriteObservers.forEach(observer -> observer.accept(batch));
         }
-        return writes.write(batch, true, later);
+        return writes.write(batch, durability, later);
     }
 
-    /// Modifiable. Each is called with every batch before [#writeForced] writes it, and must not block.
+    /// Modifiable. Each is called with every batch that is written as [Durability#DURABLE], before the write, and must not block.
     public List<Consumer<WriteBatch>> syncedWriteObservers() {
         return syncedWriteObservers;
     }
@@ -595,7 +594,7 @@ public final class StorageEngine implements AutoCloseable {
 
     /// Whether `commitlog_sync` makes each logged write wait for an fsync.
     public boolean syncsEveryWrite() {
-        return writes.isForcedFirst();
+        return writes.syncsEveryWrite();
     }
 
     /// Null before [#start].

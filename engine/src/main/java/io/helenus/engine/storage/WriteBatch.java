@@ -3,6 +3,7 @@ package io.helenus.engine.storage;
 import io.helenus.commitlog.RecordParts;
 import io.helenus.engine.storage.memtable.Memtable;
 import io.helenus.engine.storage.mutation.MutationReader;
+import io.helenus.engine.storage.mutation.WriteCallback;
 import io.helenus.engine.storage.write.MissingViewUpdatesException;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowKeys;
@@ -49,6 +50,14 @@ public final class WriteBatch {
 
     public WriteBatch add(TableStore table, ByteWriter mutation) {
         return add(table, mutation.array(), 0, mutation.length());
+    }
+
+    /// Adds a part whose write group has been entered.
+    WriteBatch addEntered(
+            TableStore table, Memtable entered, byte[] mutation, int offset, int length) {
+        add(table, mutation, offset, length);
+        memtables[count - 1] = entered;
+        return this;
     }
 
     public int count() {
@@ -137,6 +146,15 @@ public final class WriteBatch {
         return withViewsOfThis(all);
     }
 
+    /// The latest of all parts.
+    long schemaEpoch() {
+        long epoch = 0;
+        for (int i = 0; i < count; i++) {
+            epoch = Math.max(epoch, MutationReader.schemaEpoch(arrays[i], offsets[i], lengths[i]));
+        }
+        return epoch;
+    }
+
     /// The table of the first part that belongs to an ended incarnation; null if there is none.
     public @Nullable TableStore firstEnded() {
         for (int i = 0; i < count; i++) {
@@ -217,6 +235,16 @@ public final class WriteBatch {
         }
     }
 
+    /// Whether it has parts, and all their tables use the commit log.
+    boolean logsAllParts() {
+        for (int i = 0; i < count; i++) {
+            if (!tables[i].settings().durableWrites()) {
+                return false;
+            }
+        }
+        return count > 0;
+    }
+
     /// The record of the parts whose tables use the commit log. It borrows this batch's bytes.
     RecordParts loggedParts() {
         return parts(false);
@@ -245,6 +273,11 @@ public final class WriteBatch {
         }
     }
 
+    /// See [Memtable#apply].
+    boolean apply(int part, WriteCallback later) {
+        return memtables[part].apply(arrays[part], offsets[part], lengths[part], later);
+    }
+
     void leave(int from, int to) {
         for (int i = from; i < to; i++) {
             memtables[i].group().leave();
@@ -252,7 +285,7 @@ public final class WriteBatch {
     }
 
     /// Of all parts.
-    long bytes() {
+    public long bytes() {
         long bytes = 0;
         for (int i = 0; i < count; i++) {
             bytes += lengths[i];
@@ -260,21 +293,20 @@ public final class WriteBatch {
         return bytes;
     }
 
-    /// A [#copy] of a single mutation whose write group has been entered.
-    WriteBatch copyIn(Memtable entered) {
-        memtables[0] = entered;
-        return copy();
-    }
-
     /// The same with bytes of its own, which may be written later.
     public WriteBatch copy() {
-        WriteBatch copy = new WriteBatch();
-        for (int i = 0; i < count; i++) {
-            byte[] mutation = Arrays.copyOfRange(arrays[i], offsets[i], offsets[i] + lengths[i]);
-            copy.add(tables[i], mutation, 0, mutation.length);
-            copy.memtables[i] = memtables[i];
-        }
+        WriteBatch copy = copy(0, count);
         copy.asked = asked == null ? null : Arrays.copyOf(asked, copy.arrays.length);
+        return copy;
+    }
+
+    /// Some of the parts, with bytes of their own.
+    WriteBatch copy(int from, int to) {
+        WriteBatch copy = new WriteBatch();
+        for (int i = from; i < to; i++) {
+            byte[] mutation = Arrays.copyOfRange(arrays[i], offsets[i], offsets[i] + lengths[i]);
+            copy.addEntered(tables[i], memtables[i], mutation, 0, mutation.length);
+        }
         return copy;
     }
 }

@@ -8,7 +8,7 @@
 /// |---|---|
 /// | `StorageEngine` | entry point: opens tables and accepts writes |
 /// | `LoggedWrites`, `LogReplay` | the write path, and commit log replay at startup |
-/// | `LogAppender`, `LoopRecord`, `QueuedWrite` | append an event loop's writes or pass them to an agent, and apply them afterwards |
+/// | `LogAppender`, `PendingRecord`, `BatchWrite` | collect an event loop's writes in a record; hold a record's writes until its sync; apply a write's parts in order |
 /// | `TableStore` | entry point for one table |
 /// | `Ingestion` | adds imported and streamed SSTables, with their follow-up work |
 /// | `ReadView` | reads a table's memtables and SSTables |

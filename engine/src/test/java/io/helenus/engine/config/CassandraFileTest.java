@@ -100,6 +100,11 @@ class CassandraFileTest {
                     """
                     max_hint_window_in_ms: 7200000 | max_hint_window | 2h
                     commitlog_sync_group_window_in_ms: 1.5 | commitlog_sync_group_window | 1500us
+                    commitlog_sync: periodic\\ncommitlog_sync_period: 10000ms | commitlog_sync | batch
+                    commitlog_sync: periodic\\ncommitlog_sync_period_in_ms: 10000 | commitlog_sync | batch
+                    commitlog_sync: periodic\\ncommitlog_sync_period: 10s | commitlog_sync | periodic
+                    commitlog_sync: periodic\\ncommitlog_sync_period_in_ms: 500 | commitlog_sync | periodic
+                    commitlog_sync: group\\ncommitlog_sync_period: 10000ms | commitlog_sync | group
                     commitlog_segment_size_in_mb: 64 | commitlog_segment_size | 64MiB
                     batch_size_fail_threshold_in_kb: 640 | batch_size_fail_threshold | 640KiB
                     compaction_throughput_mb_per_sec: 16 | compaction_throughput | 16MiB/s

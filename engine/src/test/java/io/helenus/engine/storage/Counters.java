@@ -112,9 +112,10 @@ final class Counters {
     }
 
     static MutationWriter add(MutationWriter to, int row, long timestamp, long delta) {
-        ByteWriter value = new ByteWriter();
+        ByteWriter value = to.beginRow(new ByteWriter().writeBytes(Cql.row(row)));
         new RowWriter().beginRow(value, timestamp).increment(COLUMN, timestamp, delta).end();
-        return to.increments(new ByteWriter().writeBytes(Cql.row(row)), value);
+        to.endRow(true);
+        return to;
     }
 
     /// As far as it gets without the executor.

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.helenus.commitlog.RecordTooLargeException;
+import io.helenus.commitlog.SyncMode;
+import io.helenus.engine.storage.write.Durability;
 import io.helenus.engine.util.threads.CurrentLoop;
 import io.helenus.engine.util.threads.HandoffLoop;
 import io.helenus.sstable.model.ByteWriter;
@@ -147,12 +149,12 @@ class LogAppenderTest {
                 batch.add(t.store(), Cql.insertMutation(1 + parts, Cql.row(row), 1, "s"));
             }
             outcomes.add(new TestNode.Outcome());
-            assertThat(t.node.engine().writeForced(batch, outcomes.getLast()))
+            assertThat(t.node.engine().write(batch, Durability.DURABLE, outcomes.getLast()))
                     .isEqualTo(WriteOutcome.LATER);
         }
         settle();
         t.node.mayThrow = fails;
-        t.disk.failAfter(fails ? 1 : Long.MAX_VALUE);
+        t.disk.failAfter(fails ? 0 : Long.MAX_VALUE);
         long _ = t.node.log().syncAgent().doWork(0);
         t.disk.failAfter(Long.MAX_VALUE);
         assertThat(t.node.log().isDurable(t.node.log().position())).isEqualTo(!fails);
@@ -163,6 +165,33 @@ class LogAppenderTest {
         assertThat(outcomes).allMatch(outcome -> fails ? outcome.failure != null : outcome.applied);
         assertThat(t.get(2, 0) + t.get(3, 0) + t.get(3, 1)).isEqualTo(fails ? "" : "sss");
         t.flush();
+    }
+
+    /// The larger size is beyond what shares a record.
+    @ParameterizedTest
+    @ValueSource(ints = {1, 200_000})
+    void byDefaultTheLoopAppendsAndAppliesOnlyAfterTheSync(int size) throws IOException {
+        settle();
+        t.node.kill();
+        t.node.syncMode = SyncMode.BATCH;
+        t.node.segmentBytes = 1 << 20;
+        t.node.start();
+        t.node.runAgents();
+        outcomes.clear();
+        long syncs = t.node.log().stats().forces();
+        write("b".repeat(size));
+        write("c");
+        endTurn();
+        assertThat(t.get(1, 1)).isEmpty();
+
+        long _ = t.node.log().syncAgent().doWork(0);
+        assertThat(outcomes).noneMatch(outcome -> outcome.applied);
+        endTurn();
+
+        assertThat(outcomes).allMatch(outcome -> outcome.applied);
+        assertThat(t.node.log().stats().forces()).isEqualTo(syncs + 1);
+        t.node.restart();
+        assertThat(t.get(1, 0) + t.get(1, 1)).isEqualTo("b".repeat(size) + "c");
     }
 
     @Test

@@ -105,6 +105,7 @@ class LoggedWritesTest {
         }
         assertThat(t.get(1, written)).isEmpty();
         for (int i = 0; i < 4 && !outcome.applied; i++) {
+            long _ = node.log().writeAgent().doWork(0);
             node.runAgents();
         }
         assertThat(outcome.applied).isTrue();

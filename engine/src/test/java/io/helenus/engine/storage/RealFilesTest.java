@@ -5,14 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.helenus.commitlog.CommitLog;
 import io.helenus.commitlog.CommitLogEnvironment;
 import io.helenus.commitlog.CommitLogOptions;
-import io.helenus.commitlog.LogAgent;
-import io.helenus.commitlog.LogAgentRunner;
 import io.helenus.commitlog.ReplayOptions;
 import io.helenus.commitlog.SegmentKind;
+import io.helenus.commitlog.SyncMode;
+import io.helenus.commitlog.agent.LogAgent;
+import io.helenus.commitlog.agent.LogAgentRunner;
 import io.helenus.commitlog.files.NioLogFiles;
 import io.helenus.engine.storage.files.NioStorageFiles;
 import io.helenus.engine.storage.files.StorageFiles;
 import io.helenus.engine.storage.mutation.WriteCallback;
+import io.helenus.engine.storage.write.Durability;
 import io.helenus.sstable.cache.BlockCache;
 import io.helenus.sstable.file.BlockFile;
 import io.helenus.sstable.file.ReadMode;
@@ -22,6 +24,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.UUID;
@@ -56,10 +59,10 @@ class RealFilesTest {
         private final List<LogAgentRunner> runners = new ArrayList<>();
 
         RunningNode() throws IOException {
-            this(new NioStorageFiles());
+            this(new NioStorageFiles(), SyncMode.BATCH);
         }
 
-        RunningNode(StorageFiles files) throws IOException {
+        RunningNode(StorageFiles files, SyncMode syncMode) throws IOException {
             Recording listener = new Recording();
             StorageEnvironment environment =
                     new StorageEnvironment(
@@ -83,6 +86,7 @@ class RealFilesTest {
                     CommitLog.open(
                             CommitLogOptions.defaults(directory.resolve("commitlog"))
                                     .withSegmentKind(SegmentKind.MEMORY_SEGMENT)
+                                    .withSyncMode(syncMode)
                                     .withSegmentBytes(256 << 10)
                                     .withStartAfter(engine.highestFlushedPosition()),
                             new CommitLogEnvironment(
@@ -90,6 +94,7 @@ class RealFilesTest {
                                     System::nanoTime,
                                     () -> 0,
                                     engine.logListener()));
+            runners.add(start(log.writeAgent()));
             runners.add(start(log.syncAgent()));
             runners.add(start(log.prepareAgent()));
             engine.start(log, ReplayOptions.DEFAULT, 2, executor);
@@ -205,13 +210,49 @@ class RealFilesTest {
         }
     }
 
+    /// The writers meet in one stripe, so they often leave the rest of a batch to each other.
+    @Test
+    void aBatchIsAppliedWholeAlthoughItsCallerReusesTheBytes() throws Exception {
+        int parts = 4;
+        try (RunningNode node = new RunningNode();
+                ExecutorService writers = Executors.newFixedThreadPool(WRITERS)) {
+            CountDownLatch done = new CountDownLatch(WRITERS * (WRITES / parts));
+            for (int writer = 0; writer < WRITERS; writer++) {
+                int base = writer * WRITES;
+                writers.execute(() -> {
+                    for (int batch = 0; batch < WRITES / parts; batch++) {
+                        writeBatch(node, base + batch * parts, parts, done);
+                    }
+                });
+            }
+            awaitLatch(done);
+            node.table.flush().get(60, TimeUnit.SECONDS);
+            assertThat(countRows(node)).isEqualTo(WRITERS * (WRITES / parts) * parts);
+        }
+    }
+
+    private static void writeBatch(RunningNode node, int firstRow, int parts, CountDownLatch done) {
+        WriteBatch batch = new WriteBatch();
+        for (int row = firstRow; row < firstRow + parts; row++) {
+            batch.add(node.table, Cql.insertMutation(0, Cql.row(row), row + 1, "value " + row));
+        }
+        if (node.engine.write(batch, Durability.LOGGED, new Pending(done))
+                == WriteOutcome.APPLIED) {
+            done.countDown();
+        }
+        for (int part = 0; part < parts; part++) {
+            Arrays.fill(batch.array(part), (byte) 0);
+        }
+    }
+
     /// Writers do as transport does: they ask before each write, and wait to be told. Nothing is flushed
-    /// before they are held back for memory.
+    /// before they are held back for memory. The log is periodic, because these writers have no limit on writes in flight,
+    /// and could queue them all before a sync.
     @Test
     void writersNeverOutrunASlowDisk() throws Exception {
         CountDownLatch full = new CountDownLatch(1);
         AtomicLong most = new AtomicLong();
-        try (RunningNode slow = new RunningNode(slowFiles(full));
+        try (RunningNode slow = new RunningNode(slowFiles(full), SyncMode.PERIODIC);
                 ExecutorService writers = Executors.newFixedThreadPool(WRITERS)) {
             CountDownLatch done = new CountDownLatch(WRITERS * WRITES);
             List<Future<?>> tasks = new ArrayList<>();

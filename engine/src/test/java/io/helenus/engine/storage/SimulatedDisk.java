@@ -14,7 +14,6 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -27,50 +26,18 @@ import org.jspecify.annotations.Nullable;
 
 /// A disk in memory that forgets, when it crashes, what was not forced: sectors of files, each by
 /// chance, and the last of the changes to names, as a journal does. It can also fail from a given
-/// operation on. Any thread.
+/// operation on; see [SimulatedContent#failForce]. Any thread.
 public final class SimulatedDisk implements StorageFiles, LogFiles {
-    private static final int SECTOR_BYTES = 512;
-
-    /// The bytes of a file, whatever its names are.
-    private static final class Content {
-        private byte[] buffer = {}; // zero beyond the size; grows by half, so appends are cheap
-        int size;
-        byte[] forced = {};
-
-        byte[] written() {
-            return Arrays.copyOf(buffer, size);
-        }
-
-        /// Replaces the bytes durably.
-        void set(byte[] bytes) {
-            buffer = bytes.clone();
-            size = bytes.length;
-            forced = bytes.clone();
-        }
-
-        void write(ByteBuffer source, int position) {
-            size = Math.max(size, position + source.remaining());
-            if (size > buffer.length) {
-                buffer = Arrays.copyOf(buffer, Math.max(size, buffer.length * 3 / 2));
-            }
-            source.get(buffer, position, source.remaining());
-        }
-
-        void truncate(long limit) {
-            size = (int) Math.min(size, limit);
-            buffer = written();
-        }
-    }
-
     /// One atomic change to the names in a directory.
     ///
     /// @param content of what is made; null if a directory gets another name
-    private record NameChange(@Nullable Path gone, @Nullable Path made, @Nullable Content content) {
-        void apply(Map<Path, Content> to, Set<Path> directories) {
+    private record NameChange(
+            @Nullable Path gone, @Nullable Path made, @Nullable SimulatedContent content) {
+        void apply(Map<Path, SimulatedContent> to, Set<Path> directories) {
             if (gone != null && made != null && directories.remove(gone)) {
                 directories.add(made);
                 for (Path path : List.copyOf(to.keySet())) {
-                    Content moved = path.startsWith(gone) ? to.remove(path) : null;
+                    SimulatedContent moved = path.startsWith(gone) ? to.remove(path) : null;
                     if (moved != null) {
                         to.put(made.resolve(gone.relativize(path)), moved);
                     }
@@ -93,8 +60,8 @@ public final class SimulatedDisk implements StorageFiles, LogFiles {
     }
 
     private final RandomGenerator random;
-    private final Map<Path, Content> names = new TreeMap<>();
-    private final Map<Path, Content> forcedNames = new HashMap<>();
+    private final Map<Path, SimulatedContent> names = new TreeMap<>();
+    private final Map<Path, SimulatedContent> forcedNames = new HashMap<>();
     private final TreeSet<Path> directories = new TreeSet<>();
     private final TreeSet<Path> forcedDirectories = new TreeSet<>();
     private final List<NameChange> unforcedChanges = new ArrayList<>();
@@ -190,8 +157,8 @@ public final class SimulatedDisk implements StorageFiles, LogFiles {
                 .subList(0, kept)
                 .forEach(change -> change.apply(forcedNames, forcedDirectories));
         forgetUnforcedNames();
-        for (Content content : names.values()) {
-            content.set(torn(content));
+        for (SimulatedContent content : names.values()) {
+            content.set(content.torn(random));
         }
         open = 0;
     }
@@ -202,7 +169,7 @@ public final class SimulatedDisk implements StorageFiles, LogFiles {
         failsOnce = false;
         forcesLeft = -1;
         forgetUnforcedNames();
-        for (Content content : names.values()) {
+        for (SimulatedContent content : names.values()) {
             content.set(content.forced);
         }
         open = 0;
@@ -240,33 +207,19 @@ public final class SimulatedDisk implements StorageFiles, LogFiles {
         directories.addAll(forcedDirectories);
     }
 
-    private byte[] torn(Content content) {
-        int least = content.forced.length;
-        int most = content.size;
-        int length = most <= least ? most : random.nextInt(least, most + 1);
-        byte[] torn = new byte[length];
-        for (int from = 0; from < length; from += SECTOR_BYTES) {
-            int to = Math.min(from + SECTOR_BYTES, length);
-            byte[] source = random.nextBoolean() ? content.buffer : content.forced;
-            int bytes = Math.max(0, Math.min(to, source.length) - from);
-            System.arraycopy(source, Math.min(from, source.length), torn, from, bytes);
-        }
-        return torn;
-    }
-
     /// The content of a file, to be damaged or looked at.
     public synchronized byte[] bytes(Path path) throws IOException {
         return content(path).written();
     }
 
     public synchronized void setBytes(Path path, byte[] bytes) {
-        Content content = names.computeIfAbsent(path, _ -> new Content());
+        SimulatedContent content = names.computeIfAbsent(path, _ -> new SimulatedContent());
         content.set(bytes);
         forcedNames.put(path, content);
     }
 
-    private Content content(Path path) throws IOException {
-        Content content = names.get(path);
+    private SimulatedContent content(Path path) throws IOException {
+        SimulatedContent content = names.get(path);
         if (content == null) {
             throw new NoSuchFileException(path.toString());
         }
@@ -276,11 +229,11 @@ public final class SimulatedDisk implements StorageFiles, LogFiles {
     /// An open file of each interface.
     private final class Handle implements BlockFile, LogFile, MetadataFile {
         private final Path path;
-        private final Content content;
+        private final SimulatedContent content;
         private final int era = life;
         private boolean closed;
 
-        Handle(Path path, Content content) {
+        Handle(Path path, SimulatedContent content) {
             this.path = path;
             this.content = content;
             open++;
@@ -342,8 +295,15 @@ public final class SimulatedDisk implements StorageFiles, LogFiles {
         @Override
         public void force() throws IOException {
             synchronized (SimulatedDisk.this) {
-                check("force");
-                content.forced = content.written();
+                try {
+                    check("force");
+                } catch (IOException e) {
+                    if (era == life && !closed) {
+                        content.failForce();
+                    }
+                    throw e;
+                }
+                content.force();
             }
         }
 
@@ -404,7 +364,7 @@ public final class SimulatedDisk implements StorageFiles, LogFiles {
         if (parent == null || !directories.contains(parent)) {
             throw new NoSuchFileException(path.toString());
         }
-        Content content = new Content();
+        SimulatedContent content = new SimulatedContent();
         change(new NameChange(null, path, content));
         return new Handle(path, content);
     }
@@ -418,6 +378,15 @@ public final class SimulatedDisk implements StorageFiles, LogFiles {
     @Override
     public synchronized BlockFile openToAppend(Path path) throws IOException {
         return open(path);
+    }
+
+    @Override
+    public synchronized void resync(Path path) throws IOException {
+        operation("open", path);
+        try (Handle file = new Handle(path, content(path))) {
+            file.write(ByteBuffer.wrap(bytes(path)), 0);
+            file.force();
+        }
     }
 
     @Override

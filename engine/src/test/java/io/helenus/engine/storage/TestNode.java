@@ -220,6 +220,7 @@ public final class TestNode implements AutoCloseable {
             outcome.applied = true;
         }
         for (int i = 0; i < 4 && !outcome.applied && outcome.failure == null; i++) {
+            long _ = log().writeAgent().doWork(nanos.get());
             runAgents();
         }
         return outcome;

@@ -34,7 +34,9 @@ public enum StateKey {
     /// The conditions that keep a live node from reading, writing or streaming.
     IMPAIRMENTS(15),
     /// The nodes for which this one has a backlog of hints.
-    HINT_BACKLOGS(16);
+    HINT_BACKLOGS(16),
+    /// `periodic` if the node acknowledges writes before their fsync. Otherwise absent, as on releases up to 1.3.
+    COMMITLOG_SYNC(17);
 
     private static final StateKey[] BY_NUMBER = new StateKey[values().length + 1];
 

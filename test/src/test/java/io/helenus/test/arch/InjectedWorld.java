@@ -42,9 +42,7 @@ abstract class InjectedWorld {
                     "io.helenus.engine.node.monitoring",
                     "io.helenus.engine.node.tables",
                     "io.helenus.engine.node.threads",
-                    "io.helenus.commitlog.LogAgentRunner"); // drives an agent on a thread of its
-
-    // own
+                    "io.helenus.commitlog.agent.LogAgentRunner");
 
     /// May only shrink. What is in use but not wanted: class, rule.
     private static final Map<String, String> EXEMPT = Map.of();

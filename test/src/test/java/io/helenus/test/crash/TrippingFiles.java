@@ -52,6 +52,11 @@ final class TrippingFiles {
         }
 
         @Override
+        public void resync(Path path) throws IOException {
+            real.resync(path);
+        }
+
+        @Override
         public List<Path> list(Path directory) throws IOException {
             return real.list(directory);
         }

@@ -90,14 +90,18 @@ final class BaseScheduler {
     }
 
     private static void flush(TableStore table) throws IOException {
-        CompletableFuture<Void> flush = table.flush();
+        if (!succeeds(table.flush(), FLUSH_MINUTES_MAX)) {
+            throw new IOException("table %s could not be flushed".formatted(table));
+        }
+    }
+
+    /// Waits for work of the storage engine.
+    static boolean succeeds(CompletableFuture<Void> work, long minutesMax)
+            throws InterruptedIOException {
         CountDownLatch ended = new CountDownLatch(1);
-        Callbacks.whenComplete(flush, (_, _) -> ended.countDown());
+        Callbacks.whenComplete(work, (_, _) -> ended.countDown());
         try {
-            if (!ended.await(FLUSH_MINUTES_MAX, TimeUnit.MINUTES)
-                    || flush.isCompletedExceptionally()) {
-                throw new IOException("table %s could not be flushed".formatted(table));
-            }
+            return ended.await(minutesMax, TimeUnit.MINUTES) && !work.isCompletedExceptionally();
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted");

@@ -30,6 +30,8 @@ final class LogUploader {
     /// How far another node's clock may be ahead when it asks for a moment.
     private static final long SKEW_MILLIS_MAX = TimeUnit.SECONDS.toMillis(5);
 
+    private static final long SYNC_MINUTES_MAX = 1;
+
     private final ArchiveEnvironment environment;
     private final ArchiveStore store;
     private final Recorder recorder;
@@ -73,7 +75,7 @@ final class LogUploader {
         // in the catalog.
         long now = environment.nowMillis();
         long through = Math.clamp(requestedThrough.getAndSet(0), now, now + SKEW_MILLIS_MAX);
-        long end = log.position();
+        long end = readableEnd(timeline);
         Catalog catalog = timeline.settledCatalog();
         Catalog uploaded = timeline.uploadedCatalog();
         if (uploaded == null || uploaded.version() != catalog.version()) {
@@ -94,6 +96,17 @@ final class LogUploader {
         }
         round.upload(end, through);
         round.uploadHead();
+    }
+
+    /// The end of the log, once its buffer has been written. If that fails, no later write has been acknowledged.
+    private long readableEnd(Timeline timeline) throws IOException {
+        long end = log.position();
+        if (!log.isBuffered()
+                || BaseScheduler.succeeds(environment.storage().syncLog(), SYNC_MINUTES_MAX)) {
+            return end;
+        }
+        return Math.clamp(
+                log.durablePosition(), Math.min(timeline.progress().position(), end), end);
     }
 
     private final class Round {

@@ -7,6 +7,7 @@ import io.helenus.engine.replication.replica.protocol.WritePayload;
 import io.helenus.engine.replication.request.ReplicaClient;
 import io.helenus.engine.replication.write.ImportWriter;
 import io.helenus.engine.storage.mutation.WriteCallback;
+import io.helenus.engine.storage.write.Durability;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -18,7 +19,7 @@ final class RowWriters {
     /// This node's replica, with its indexes and views.
     static RowSender.Writer local(ReplicaClient calls, ReplicatedTable table) {
         return mutations -> {
-            ByteWriter payload = WritePayload.begin(false);
+            ByteWriter payload = WritePayload.begin(Durability.CONFIGURED);
             for (ByteWriter mutation : mutations) {
                 WritePayload.add(payload, table.id(), mutation.array(), 0, mutation.length());
             }

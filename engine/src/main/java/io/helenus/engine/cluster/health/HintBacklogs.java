@@ -20,8 +20,8 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /// Gossips the nodes for which this one has a backlog of hints, and marks each replica that any node reports as
-/// [awaiting hints][ReplicaNode#awaitsHints]. The reports spread while a replica is down, so coordinators have them when it
-/// returns. Confined to the gossip thread.
+/// [stale][ReplicaNode#isStale]. The reports spread while a replica is down, so coordinators have them when it
+/// returns. A replica that is catching up after [Impairment#ROLLED_BACK] is stale too. Confined to the gossip thread.
 ///
 /// The gossip state `HINT_BACKLOGS` has the first 8 digits of each host id, separated by commas, for as many as fit. A `+`
 /// follows for [Staleness#OUTAGE]. The state is absent until there is a backlog, and on releases up to 1.1.
@@ -46,16 +46,20 @@ public final class HintBacklogs implements GossipListener, LocalState {
 
     private final Supplier<Map<UUID, Staleness>> ownTargets;
     private final Supplier<List<ReplicaNode>> nodes;
+    private final ReplicaHealth health;
     private final MonotonicClock nanoTime;
     private final Map<Endpoint, Report> reports = new HashMap<>();
     private List<String> own = List.of();
     private boolean hasGossiped;
 
     /// @param ownTargets the hosts for which this node has a backlog, in a stable order
+    /// @param health must get gossip events before this listener
     public HintBacklogs(
             Supplier<Map<UUID, Staleness>> ownTargets,
             Supplier<List<ReplicaNode>> nodes,
+            ReplicaHealth health,
             MonotonicClock nanoTime) {
+        this.health = health;
         this.ownTargets = ownTargets;
         this.nodes = nodes;
         this.nanoTime = nanoTime;
@@ -75,6 +79,9 @@ public final class HintBacklogs implements GossipListener, LocalState {
 
     @Override
     public void changed(Endpoint endpoint, int key, String value) {
+        if (key == StateKey.IMPAIRMENTS.number()) {
+            markReplicas();
+        }
         if (key != StateKey.HINT_BACKLOGS.number()) {
             return;
         }
@@ -111,7 +118,7 @@ public final class HintBacklogs implements GossipListener, LocalState {
             }
         }
         for (ReplicaNode node : all) {
-            node.setStaleness(targets.isEmpty() ? Staleness.NONE : staleness(node, targets));
+            node.setStaleness(staleness(node, targets));
         }
         // A member may return without repeating its report.
         reports.entrySet()
@@ -121,7 +128,13 @@ public final class HintBacklogs implements GossipListener, LocalState {
                                         .noneMatch(node -> node.endpoint().equals(each.getKey())));
     }
 
-    private static Staleness staleness(ReplicaNode node, Set<String> targets) {
+    private Staleness staleness(ReplicaNode node, Set<String> targets) {
+        if (health.has(node.member(), Impairment.ROLLED_BACK)) {
+            return Staleness.LOST_WRITES;
+        }
+        if (targets.isEmpty()) {
+            return Staleness.NONE;
+        }
         String id = abbreviate(node.member().hostId());
         if (targets.contains(id + OUTAGE)) {
             return Staleness.OUTAGE;

@@ -17,8 +17,8 @@ public enum Impairment {
     DISK_FULL("has a full disk"),
     /// Corrupt or discarded SSTables have yet to be streamed from other replicas.
     HEALING("has SSTables to heal"),
-    /// The node has started from an old data directory, and has yet to copy what it lost.
-    ROLLED_BACK("is catching up after a rollback"),
+    /// The node has started from an old data directory, or has crashed with unsynced writes, and has yet to copy what it lost.
+    ROLLED_BACK("is catching up after a rollback or the loss of unsynced writes"),
     DISK_LOW("is low on disk space");
 
     private final String text;

@@ -13,7 +13,8 @@
 ///
 /// The result is as old as gossip, a few seconds, so a replica still checks each request itself.
 ///
-/// A replica that awaits hints keeps all its capabilities; [HintBacklogs] only moves reads to other replicas.
+/// A replica that awaits hints keeps all its capabilities; [HintBacklogs] only moves reads to other replicas, as it
+/// does for one that is catching up.
 ///
 /// The gossip state `IMPAIRMENTS` has the names of those that only the node itself can see, separated by commas. It is
 /// absent until there is one, and on releases up to 1.0. Readers ignore unknown names.
@@ -26,7 +27,7 @@
 /// | is low on disk space | yes | yes | no | yes |
 /// | has a full disk | yes | only deletions | no | yes |
 /// | rejects all writes | yes | no | no | yes, but not preferred |
-/// | has SSTables to heal, or catches up after a rollback | not all | yes | yes | yes, but not preferred |
+/// | has SSTables to heal, or catches up after a rollback or lost writes | not all | yes | yes | yes, but not preferred |
 /// | is behind in the cluster metadata | no | no | no | no |
 @NullMarked
 package io.helenus.engine.cluster.health;

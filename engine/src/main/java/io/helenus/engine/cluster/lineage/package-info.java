@@ -1,13 +1,16 @@
-/// Detects that a node has started from an old or cloned data directory, as after the rollback of a virtual machine.
+/// Detects that a node has started from an old or cloned data directory, as after the rollback of a virtual machine, or
+/// has lost acknowledged writes that were not synced.
 ///
 /// | class | job |
 /// |---|---|
 /// | `Checkpoint` | names a state of a directory |
 /// | `Lineage` | the checkpoints of this directory, and those witnessed for other nodes |
 /// | `RollbackDetector` | exchanges and compares checkpoints, on the thread `helenus-lineage` |
-/// | `StateFile` | the envelope of the files `lineage` and `counter-shards` |
+/// | `UnsyncedWrites` | records what a crash of this process would lose, and finds what the last one has lost |
+/// | `LostWrites` | the keyspaces in which that is so |
+/// | `StateFile` | the envelope of the files `lineage`, `unsynced` and `counter-shards` |
 ///
-/// `node.RollbackRecovery` is the caller. Nothing is stored or sent below feature level 7.
+/// `node.RollbackRecovery` is the caller. No checkpoint is stored or sent, and no node catches up, below feature level 7.
 ///
 /// # Detection
 ///
@@ -42,6 +45,21 @@
 ///
 /// A process that is resumed from a memory snapshot passes no startup, so it detects the rollback only with its next checkpoint.
 ///
+/// # Lost unsynced writes
+///
+/// Checkpoints are too coarse for these, so the file `unsynced` exists while a node runs. A clean shutdown deletes it, unless a
+/// catch-up is pending. A start finds:
+///
+/// | the previous process | has lost writes in |
+/// |---|---|
+/// | left the file, and had a periodic log whose page cache is gone or unknown | all keyspaces |
+/// | left the file otherwise | the keyspaces that it lists |
+/// | left no file and did not close its log: release 1.3 or earlier, or a full disk | all keyspaces |
+///
+/// The node then copies the rows of those keyspaces as after a rollback, and gossips the same impairment. It has forgotten no
+/// promise, so it keeps its part in Paxos. It holds back replica reads for 3 s; after that it serves those that it gets, because
+/// coordinators choose it last. So no number of such nodes makes a range unavailable.
+///
 /// # Formats
 ///
 /// Fields are those of [io.helenus.engine.cluster]. A checkpoint is i64 run · i64 sequence, or zeros for none.
@@ -49,6 +67,7 @@
 /// | what | fields |
 /// |---|---|
 /// | `metadata/lineage` | u8 version (1) · i64 floor · list of checkpoints · flag catching up · list of (host id · checkpoint) · u32 CRC32C |
+/// | `metadata/unsynced` | u8 version (1) · flag periodic · text page cache id · flag all keyspaces · list of keyspace names · u32 CRC32C |
 /// | `LINEAGE` request | sender's and recipient's host id · expected checkpoint · new checkpoint, or none to read · flag catching up |
 /// | response | the stored checkpoint · flag catching up |
 @NullMarked

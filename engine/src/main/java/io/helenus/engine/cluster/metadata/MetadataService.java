@@ -292,6 +292,11 @@ public final class MetadataService implements ClusterMetadata {
         listeners.remove(listener);
     }
 
+    /// From now on entries are only stored. The next start applies them.
+    public void removeListeners() {
+        listeners.clear();
+    }
+
     @Override
     public CompletionStage<Outcome> propose(ClusterPlanner planner) {
         CompletableFuture<Outcome> result = new CompletableFuture<>();

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// The schema changes that are durable on this node but not yet applied. Applying one can take as long as a flush, as
@@ -30,13 +31,25 @@ public final class PendingSchemaChanges {
 
     private final Map<Long, Change> byEpoch = new ConcurrentHashMap<>();
     private volatile Runnable listener = () -> {};
+    private LongConsumer follower = _ -> {}; // guarded by this, as the next
+    private long durableSchemaEpoch;
 
     /// @param added runs on the thread that commits a change, and must not block
     public void listen(Runnable added) {
         listener = added;
     }
 
+    /// Passes on the epoch of each schema that this process has stored, before it is applied. The consumer must not block.
+    public synchronized void followDurable(LongConsumer schemaEpochs) {
+        follower = schemaEpochs;
+        follower.accept(durableSchemaEpoch);
+    }
+
     void committed(@Nullable ClusterState before, ClusterState after) {
+        synchronized (this) {
+            durableSchemaEpoch = after.schema().epoch();
+            follower.accept(durableSchemaEpoch);
+        }
         if (before != null && after.isSchemaChangeOf(before)) {
             byEpoch.put(after.epoch(), new Change(before.schema(), after.schema()));
             listener.run();

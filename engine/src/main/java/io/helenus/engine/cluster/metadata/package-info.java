@@ -12,6 +12,7 @@
 /// | `AgreementLog` | replays, appends and fsyncs the records of the log file; belongs to the owner thread |
 /// | `EpochWaiters` | the callers that wait for an epoch; belongs to the applier thread |
 /// | `EpochPoll` | waits for schema agreement at the end of a DDL statement |
+/// | `SchemaFetch` | pulls the entries that a starting node needs to replay its commit log |
 /// | `EpochFence` | keeps a node that is behind from coordinating, so that topology changes can proceed |
 /// | `MetadataEnvironment` | the service's dependencies |
 ///

@@ -72,9 +72,14 @@ public final class ReplicaNode {
         rejectsWrites = !takes;
     }
 
-    /// Whether some node has a backlog of hints for it, so that reads prefer other replicas.
-    public boolean awaitsHints() {
+    /// Whether it awaits a backlog of hints or [#hasLostWrites], so that reads prefer other replicas.
+    public boolean isStale() {
         return staleness != Staleness.NONE;
+    }
+
+    /// Whether it has yet to copy acknowledged writes that it has lost in a rollback or a crash.
+    public boolean hasLostWrites() {
+        return staleness == Staleness.LOST_WRITES;
     }
 
     Staleness staleness() {

@@ -172,9 +172,9 @@ public final class SlowReplicas {
                 && (isBeside(node, nearer) || isStalled(nearer.latency.verdict()));
     }
 
-    /// Whether a replica neither awaits hints nor is avoided.
+    /// Whether a replica is neither stale nor avoided.
     public boolean suitsReads(ReplicaNode node, long nowNanos) {
-        return !node.awaitsHints() && !isAvoided(node, nowNanos);
+        return !node.isStale() && !isAvoided(node, nowNanos);
     }
 
     /// As [#replaces], but a fresher replica comes first unless it has stalled, and a remote replica also
@@ -316,7 +316,7 @@ public final class SlowReplicas {
         return node.endpoint().address().getHostAddress();
     }
 
-    /// A line for each live node that is slow or awaits hints.
+    /// A line for each live node that is slow or stale.
     public List<String> notices() {
         List<String> lines = new ArrayList<>();
         for (ReplicaNode node : nodes.get()) {
@@ -324,10 +324,14 @@ public final class SlowReplicas {
             if (node.isUp() && verdict.isSlow()) {
                 lines.add(describe(node, verdict.causes()));
             }
-            if (node.isUp() && node.awaitsHints()) {
+            if (node.isUp() && node.isStale()) {
+                String cause =
+                        node.hasLostWrites()
+                                ? "may lack acknowledged writes"
+                                : "is waiting for hints";
                 lines.add(
-                        "Replica %s is waiting for hints. Reads prefer other replicas"
-                                .formatted(address(node)));
+                        "Replica %s %s. Reads prefer other replicas"
+                                .formatted(address(node), cause));
             }
         }
         return lines;

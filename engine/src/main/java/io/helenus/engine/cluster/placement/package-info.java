@@ -51,8 +51,8 @@
 /// replica still uses it. Between healthy remote replicas of a data centre, reads follow a moving average of their
 /// latency if one is over twice as fast. They leave the coordinator's rack for that only above 100 ms.
 ///
-/// A replica that [awaits hints][io.helenus.engine.cluster.health.HintBacklogs] comes after a slow or distant one for reads,
-/// unless that one has stalled.
+/// A replica that [awaits hints or has lost writes][io.helenus.engine.cluster.health.HintBacklogs] comes after a slow or
+/// distant one for reads, unless that one has stalled.
 ///
 /// A replica is slow if it takes over three times as long as its peers. A counter update that it has already begun still
 /// waits for it.

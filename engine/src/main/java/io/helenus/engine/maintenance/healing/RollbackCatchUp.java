@@ -2,6 +2,7 @@ package io.helenus.engine.maintenance.healing;
 
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.lineage.LostWrites;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.cluster.placement.OwnedRanges;
 import io.helenus.engine.maintenance.streaming.QuorumOverlap;
@@ -24,6 +25,7 @@ import io.helenus.gossip.ring.Placement;
 import io.helenus.gossip.ring.RangeSet;
 import io.helenus.gossip.ring.TokenRange;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -40,8 +42,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Copies from the other replicas what this node has lost in one rollback of its data directory: Paxos state, change feed
-/// holds and rows. [#run] blocks, on one thread at a time; the queries are for any thread.
+/// Copies from the other replicas what this node has lost: rows, and after a rollback of its data directory also Paxos state
+/// and change feed holds. [#run] blocks, on one thread at a time; the queries are for any thread.
 public final class RollbackCatchUp {
     private static final Logger LOG = LoggerFactory.getLogger(RollbackCatchUp.class);
 
@@ -53,15 +55,39 @@ public final class RollbackCatchUp {
     private final Transfers transfers;
     private final RowPuller puller;
     private final ClusterMetadata cluster;
+    private final LostWrites lost;
+    private final boolean isRollback;
+    private final Map<String, Plan> partlyCopied = new HashMap<>(); // by keyspace
     private final Set<UUID> complete = ConcurrentHashMap.newKeySet(); // tables
     private volatile Set<UUID> waiting = Set.of(); // tables
     private volatile @Nullable Set<UUID> affected; // null before the first run
     private volatile String obstacle = "";
 
-    public RollbackCatchUp(Transfers transfers, RowPuller puller) {
+    public static RollbackCatchUp afterRollback(Transfers transfers, RowPuller puller) {
+        return new RollbackCatchUp(transfers, puller, LostWrites.ALL, true);
+    }
+
+    public static RollbackCatchUp afterCrash(
+            Transfers transfers, RowPuller puller, LostWrites lost) {
+        return new RollbackCatchUp(transfers, puller, lost, false);
+    }
+
+    private RollbackCatchUp(
+            Transfers transfers, RowPuller puller, LostWrites lost, boolean isRollback) {
+        this.lost = lost;
+        this.isRollback = isRollback;
         this.transfers = transfers;
         this.puller = puller;
         cluster = transfers.environment().cluster();
+    }
+
+    public boolean isRollback() {
+        return isRollback;
+    }
+
+    /// Completes "catching up after".
+    public String event() {
+        return isRollback ? "a rollback of its data directory" : "the loss of unsynced writes";
     }
 
     /// Whether the node again has all that it has acknowledged for a table as part of a quorum.
@@ -80,8 +106,9 @@ public final class RollbackCatchUp {
         return obstacle;
     }
 
+    /// @param hasFoundPeers whether gossip has had the time to find all live replicas
     /// @return false if it has to be called again
-    public boolean run() {
+    public boolean run(boolean hasFoundPeers) {
         long peerEpoch = highestPeerEpoch();
         if (cluster.epoch() < peerEpoch) {
             // The old directory lacks the tables and ranges that the node has gained since.
@@ -93,6 +120,9 @@ public final class RollbackCatchUp {
         Set<UUID> tables = new HashSet<>();
         Set<UUID> blocked = new HashSet<>();
         for (KeyspaceSchema keyspace : state.placedKeyspaces()) {
+            if (!lost.includes(keyspace.name())) {
+                continue;
+            }
             Plan plan = plan(state, keyspace, transfers::copyOf);
             if (!plan.bySources().isEmpty()) {
                 plans.put(keyspace.name(), plan);
@@ -107,14 +137,17 @@ public final class RollbackCatchUp {
         List<String> errors = new ArrayList<>();
         plans.forEach((name, plan) -> {
             KeyspaceSchema keyspace = Objects.requireNonNull(state.schema().keyspace(name));
-            String error = complete.containsAll(ids(keyspace)) ? null : catchUp(keyspace, plan);
+            String error =
+                    complete.containsAll(ids(keyspace))
+                            ? null
+                            : catchUp(keyspace, plan, hasFoundPeers);
             if (error != null) {
                 errors.add("keyspace %s: %s".formatted(name, error));
             }
         });
         if (!errors.isEmpty() && !errors.getFirst().equals(obstacle)) {
             obstacle = errors.getFirst();
-            LOG.info("Catching up after the rollback is delayed by {}; retrying", obstacle);
+            LOG.info("Catching up after {} is delayed by {}; retrying", event(), obstacle);
         }
         return errors.isEmpty();
     }
@@ -171,10 +204,19 @@ public final class RollbackCatchUp {
     }
 
     /// @return the error, or null
-    private @Nullable String catchUp(KeyspaceSchema keyspace, Plan plan) {
-        if (plan.down() != null) {
-            return "replica %s is down; start, replace or remove it"
-                    .formatted(plan.down().endpoint());
+    private @Nullable String catchUp(KeyspaceSchema keyspace, Plan plan, boolean hasFoundPeers) {
+        String lacksSource =
+                plan.down() == null
+                        ? null
+                        : "replica %s is down; start, replace or remove it"
+                                .formatted(plan.down().endpoint());
+        // After a crash, the live replicas have most of the lost writes, which should not wait with
+        // one copy fewer.
+        if (lacksSource != null
+                && (isRollback
+                        || !hasFoundPeers
+                        || plan.equals(partlyCopied.get(keyspace.name())))) {
+            return lacksSource;
         }
         ReplicaSync sync = transfers.sync();
         Set<UUID> here = Set.of(cluster.hostId());
@@ -185,7 +227,9 @@ public final class RollbackCatchUp {
                             throw new CancellationException(transfer + " was cancelled");
                         }
                     };
-            if (plan.skipsReplicas() && !isConfirmed(keyspace, plan, transfer)) {
+            if (lacksSource == null
+                    && plan.skipsReplicas()
+                    && !isConfirmed(keyspace, plan, transfer)) {
                 return "a replica is down, and a second one is rolled back or has changed state";
             }
             SyncSession session = sync.begin(here);
@@ -193,30 +237,42 @@ public final class RollbackCatchUp {
                     keyspace.storedTables().stream()
                             .filter(table -> !complete.contains(table.id()))
                             .toList();
-            // First, so that the rows include every commit and released hold that this state
-            // implies.
-            for (Map.Entry<Set<UUID>, RangeSet> part : plan.bySources().entrySet()) {
-                sync.copyPaxosState(
-                        tables,
-                        part.getValue().ranges(),
-                        new ReplicaSync.Nodes(part.getKey(), here, part.getKey()),
-                        here,
-                        pace);
-                if (keyspace.tables().values().stream()
-                        .anyMatch(table -> table.changeLog() != null)) {
-                    sync.copyFeedState(part.getKey());
-                }
+            if (isRollback) {
+                // First, so that the rows include every commit and released hold that this state
+                // implies.
+                copyState(keyspace, tables, plan, pace);
             }
             for (TableSchema table : tables) {
                 for (Map.Entry<Set<UUID>, RangeSet> part : plan.bySources().entrySet()) {
                     pull(table, part.getValue().ranges(), part.getKey(), pace);
                 }
                 session.makeDurable();
-                complete.add(table.id());
+                if (lacksSource == null) {
+                    complete.add(table.id());
+                }
             }
-            return null;
+            partlyCopied.put(keyspace.name(), plan);
+            return lacksSource;
         } catch (ReplicaSyncException | TransferException | CancellationException e) {
             return String.valueOf(e.getMessage());
+        }
+    }
+
+    private void copyState(
+            KeyspaceSchema keyspace, List<TableSchema> tables, Plan plan, ReplicaSync.Pace pace)
+            throws ReplicaSyncException {
+        ReplicaSync sync = transfers.sync();
+        Set<UUID> here = Set.of(cluster.hostId());
+        for (Map.Entry<Set<UUID>, RangeSet> part : plan.bySources().entrySet()) {
+            sync.copyPaxosState(
+                    tables,
+                    part.getValue().ranges(),
+                    new ReplicaSync.Nodes(part.getKey(), here, part.getKey()),
+                    here,
+                    pace);
+            if (keyspace.tables().values().stream().anyMatch(table -> table.changeLog() != null)) {
+                sync.copyFeedState(part.getKey());
+            }
         }
     }
 
@@ -239,7 +295,7 @@ public final class RollbackCatchUp {
     private void pull(
             TableSchema table, List<TokenRange> ranges, Set<UUID> sources, ReplicaSync.Pace pace)
             throws ReplicaSyncException {
-        if (cluster.state().schema().table(table.id()) == null) {
+        if (sources.isEmpty() || cluster.state().schema().table(table.id()) == null) {
             return;
         }
         try {

@@ -8,7 +8,7 @@
 /// | `ReplicaRefetch` | chooses the replicas for those ranges and streams from them |
 /// | `ShadowedRows` | removes the rows that lost tombstones may have shadowed |
 /// | `LiveDataFilter` | copies entries without that data, but with their tombstones |
-/// | `RollbackCatchUp` | copies what a rollback of the whole data directory has lost ([io.helenus.engine.cluster.lineage]) |
+/// | `RollbackCatchUp` | copies what a rollback of the whole data directory, or a crash with unsynced writes, has lost ([io.helenus.engine.cluster.lineage]) |
 ///
 /// # Steps
 ///

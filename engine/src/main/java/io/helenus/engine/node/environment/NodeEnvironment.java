@@ -21,7 +21,8 @@ public record NodeEnvironment(
         SecureRandom random,
         int processors,
         ExecutorFactory executors,
-        NodeFiles files) {
+        NodeFiles files,
+        PageCaches pageCaches) {
     /// This machine, with the given wall clock and files.
     public static NodeEnvironment system(Clock clock, NodeFiles files) {
         return new NodeEnvironment(
@@ -30,7 +31,12 @@ public record NodeEnvironment(
                 new SecureRandom(),
                 Runtime.getRuntime().availableProcessors(),
                 new SystemExecutors(),
-                files);
+                files,
+                PageCaches::ofLinux);
+    }
+
+    public NodeEnvironment with(PageCaches caches) {
+        return new NodeEnvironment(clock, nanoTime, random, processors, executors, files, caches);
     }
 
     public ClockGuard newClockGuard() {

@@ -51,7 +51,7 @@ public final class ReplayLog implements ReplayProgress {
     /// @param applied mutations that were not in files yet
     public void report(ReplayReport report, long applied) {
         LOG.info(
-                "Commit log replayed: {} writes applied, of {} records, {} MiB, in {} segments, in {} s",
+                "Commit log replayed: {} writes applied from {} records, {} MiB, in {} segments, in {} s",
                 applied,
                 report.records(),
                 String.format(Locale.ROOT, "%.1f", report.bytes() / MIB),

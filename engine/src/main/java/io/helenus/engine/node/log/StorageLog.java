@@ -247,7 +247,9 @@ public final class StorageLog implements StorageListener, MetricSource {
     @Override
     public void onCommitLogFailure(RuntimeException failure) {
         failures.incrementAndGet();
-        LOG.error("The commit log failed: all durable writes fail from now on", failure);
+        LOG.error(
+                "The commit log failed: all writes that use it fail until the node is restarted",
+                failure);
         guard.commitLogFailed(String.valueOf(failure.getMessage()));
     }
 

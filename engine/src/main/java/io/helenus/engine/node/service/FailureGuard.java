@@ -50,6 +50,7 @@ public final class FailureGuard {
 
     private volatile @Nullable String startFailure;
     private volatile boolean started;
+    private volatile boolean hasLogFailed;
     // Of the upkeep thread.
     private boolean tooFull;
     private CompletableFuture<Void> earlyFlush = CompletableFuture.completedFuture(null);
@@ -131,8 +132,13 @@ public final class FailureGuard {
         }
     }
 
+    public boolean hasLogFailed() {
+        return hasLogFailed;
+    }
+
     /// The commit log takes no more writes.
     public void commitLogFailed(String what) {
+        hasLogFailed = true;
         String text =
                 "commit_failure_policy is %s: %s"
                         .formatted(commitPolicy.name().toLowerCase(Locale.ROOT), what);

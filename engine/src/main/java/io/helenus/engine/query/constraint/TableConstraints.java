@@ -78,12 +78,13 @@ public final class TableConstraints {
     }
 
     /// @param position the offset in `key` of the row's position within its partition
-    /// @param row empty if the write has only collection elements
-    public void checkRow(byte[] key, int position, ByteWriter row, Scratch scratch) {
+    /// @param rowAt where the row begins in `bytes`; it is empty if the write has only collection elements
+    public void checkRow(byte[] key, int position, ByteWriter bytes, int rowAt, Scratch scratch) {
+        int length = bytes.length() - rowAt;
         checkRow(
                 key,
                 position,
-                row.length() == 0 ? null : scratch.row.wrap(row.array(), 0, row.length()),
+                length == 0 ? null : scratch.row.wrap(bytes.array(), rowAt, length),
                 scratch);
     }
 

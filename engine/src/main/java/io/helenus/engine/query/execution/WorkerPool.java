@@ -15,6 +15,9 @@ public final class WorkerPool {
     /// A worker whose buffers grew larger is discarded.
     private static final int WORKER_BYTES_KEPT = 1 << 20;
 
+    /// The same for an event loop's own worker. They are few, and a write of 1 MiB should not allocate a new one.
+    private static final int LOOP_WORKER_BYTES_KEPT = 3 << 20;
+
     /// After a burst of requests, the idle workers together keep at most so much beyond their usual size.
     private static final int IDLE_BYTES_MAX = 16 << 20;
 
@@ -50,7 +53,7 @@ public final class WorkerPool {
     public void giveBack(Worker worker, boolean mayBlock) {
         if (mayBlock) {
             keepIdle(worker);
-        } else if (worker.bytes() > WORKER_BYTES_KEPT) {
+        } else if (worker.bytes() > LOOP_WORKER_BYTES_KEPT) {
             worker.close();
             meter.giveSlot(worker.slot);
             loopWorkers.remove();

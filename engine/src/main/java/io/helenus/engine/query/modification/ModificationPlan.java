@@ -400,7 +400,7 @@ public final class ModificationPlan {
         if (constraints != null) {
             int position = RowKeys.PARTITION_KEY_OFFSET + length;
             constraints.checkPartitionKey(partition.array(), 0, length, workspace.checked);
-            constraints.checkRow(key.array(), position, value, workspace.checked);
+            constraints.checkRow(key.array(), position, value, 0, workspace.checked);
         }
         return hasRow;
     }
@@ -541,17 +541,16 @@ public final class ModificationPlan {
             boolean liveness,
             boolean spelled,
             MutationWriter out) {
-        ByteWriter value = workspace.value.clear();
+        ByteWriter value = out.beginRow(workspace.position);
+        int rowAt = value.length();
         boolean hasRow = encodeRow(workspace, times, simple, liveness, spelled, value);
         if (constraints != null) {
-            constraints.checkRow(workspace.position.array(), 0, value, workspace.checked);
+            constraints.checkRow(workspace.position.array(), 0, value, rowAt, workspace.checked);
         }
         if (hasRow) {
-            if (counts) {
-                out.increments(workspace.position, value);
-            } else {
-                out.entry(workspace.position, value);
-            }
+            out.endRow(counts);
+        } else {
+            out.cancelRow();
         }
         workspace.listEdits = editsAgain ? new ListEdits() : null;
         for (int i = 0; i < complex.size(); i++) {

@@ -28,6 +28,7 @@ import io.helenus.engine.replication.Coordinator;
 import io.helenus.engine.replication.CoordinatorComponents;
 import io.helenus.engine.replication.changefeed.capture.ChangeCapture;
 import io.helenus.engine.replication.ratelimit.PartitionAdmission;
+import io.helenus.engine.replication.replica.PartitionLocks;
 import io.helenus.engine.replication.replica.PartitionLocks.Turn;
 import io.helenus.engine.replication.request.WriteType;
 import io.helenus.engine.replication.siblings.Dot;
@@ -45,6 +46,7 @@ import io.helenus.sstable.file.SSTableVersionException;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RestartException.Reason;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -289,8 +291,10 @@ public final class WriteExecution {
             return run(worker, batch, body, turn);
         }
         BatchRequest detached = batch.detach();
+        PartitionLocks.Task task = turnCome -> runLater(detached, turnCome);
+        ByteBuffer row = onlyRow(worker, request, parts);
         replication.queues.enter(
-                turnCome -> runLater(detached, turnCome),
+                row == null ? task : new RowWaiter(row, task),
                 detached.lockTimeout(replication.calls, tokens.length),
                 tokens);
         return Outcome.LATER;
@@ -435,6 +439,20 @@ public final class WriteExecution {
             }
         }
         return tokens;
+    }
+
+    /// The key of the row that an unconditional statement reads and writes; null if the batch touches anything else.
+    private @Nullable ByteBuffer onlyRow(Worker worker, Request request, List<BatchPart> parts) {
+        BatchPart part = parts.getFirst();
+        ModificationPlan plan = part.write().plan();
+        if (parts.size() > 1 || part.isConditional() || !plan.isOneRow() || plan.writesStatics()) {
+            return null;
+        }
+        worker.startEvaluation(
+                request, worker.inOrder(part.bound(), part.given()), request.begunMicros);
+        ByteWriter key = new ByteWriter().writeBytes(plan.partitionPrefix(worker.workspace));
+        byte[] position = plan.rowPosition(worker.workspace);
+        return position == null ? null : ByteBuffer.wrap(key.writeBytes(position).toArray());
     }
 
     /// Runs a write that has waited for its partition locks, on a thread that may block.

@@ -11,6 +11,7 @@ import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.WriteBatch;
 import io.helenus.engine.storage.lookup.UnknownTableException;
 import io.helenus.engine.storage.mutation.WriteCallback;
+import io.helenus.engine.storage.write.Durability;
 import io.helenus.engine.util.clock.MonotonicClock;
 import io.helenus.sstable.file.CorruptSSTableException;
 import io.helenus.sstable.file.ReadMode;
@@ -97,6 +98,7 @@ public final class Batchlog {
         TableStore table = BatchlogEntry.store(storage);
         UnaryOperator<WriteCallback> observer = UnaryOperator.identity();
         WriteCallback end = callback;
+        Durability durability = Durability.CONFIGURED;
         try {
             UUID id = BatchlogEntry.idIn(message);
             if (table == null) {
@@ -107,12 +109,14 @@ public final class Batchlog {
             } else {
                 open.remove(id);
                 end = new Forgetting(callback);
+                durability = Durability.LOGGED; // an entry that survives a crash is only replayed
             }
         } catch (RuntimeException e) {
             callback.failed(e);
             return;
         }
-        writes.admit(new WriteBatch().add(table, message, 1, message.length - 1), observer, end);
+        WriteBatch row = new WriteBatch().add(table, message, 1, message.length - 1);
+        writes.admit(row, durability, observer, end);
     }
 
     /// Looks after a batch whose row this node has written along with something else.
@@ -382,9 +386,10 @@ public final class Batchlog {
     private void write(UUID id, List<BatchlogEntry.Part> parts) {
         // A Paxos commit with large view updates passes through here, and is always synced.
         UUID paxos = SystemSchema.paxos().id();
+        boolean needsSync =
+                isLeaving || parts.stream().anyMatch(part -> part.table().equals(paxos));
         ByteWriter payload =
-                WritePayload.begin(
-                        isLeaving || parts.stream().anyMatch(part -> part.table().equals(paxos)));
+                WritePayload.begin(needsSync ? Durability.DURABLE : Durability.CONFIGURED);
         for (BatchlogEntry.Part part : parts) {
             ByteWriter mutation = part.mutation();
             WritePayload.add(payload, part.table(), mutation.array(), 0, mutation.length());

@@ -21,7 +21,8 @@
 ///    to be slow or has not responded after a quarter of the write timeout, it chooses again without that node. A node that
 ///    is already known to be slow gets the entry only if no other can take its place, and is awaited only if it is alone.
 /// 2. When all of them have acknowledged, it sends the mutations as ordinary writes.
-/// 3. When every replica has acknowledged or has a hint, it removes the entries.
+/// 3. When every replica has acknowledged or has a hint, it removes the entries. A removal starts no sync: if it is
+///    lost, the batch is replayed.
 ///
 /// # Batchlog replay
 ///

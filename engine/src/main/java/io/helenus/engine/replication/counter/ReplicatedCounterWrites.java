@@ -17,7 +17,6 @@ import io.helenus.engine.replication.replica.ReplicaAdmission;
 import io.helenus.engine.replication.replica.ReplicaBudget;
 import io.helenus.engine.replication.replica.ReplicaRequest;
 import io.helenus.engine.replication.replica.ReplicaServer;
-import io.helenus.engine.replication.replica.ReplicaWriter;
 import io.helenus.engine.replication.replica.WriteOrigin;
 import io.helenus.engine.replication.replica.protocol.ReplicaFailedException;
 import io.helenus.engine.replication.replica.protocol.WritePayload;
@@ -94,17 +93,40 @@ public final class ReplicatedCounterWrites {
     /// @param end told in any case
     private void add(List<ReplicatedTable> served, WriteBatch increments, WriteCompletion end) {
         try {
-            if (counters.add(
-                    increments,
-                    (resolved, ended) -> {
-                        requirePlaces(served, resolved, end);
-                        return writes.write(served, resolved, ended);
-                    },
-                    end)) {
+            if (counters.add(increments, new ReplicatedShards(served), end)) {
                 end.applied();
             }
         } catch (RuntimeException e) {
             end.failed(e);
+        }
+    }
+
+    /// Stores shards on this node, and then on the other replicas.
+    private final class ReplicatedShards implements CounterLeader.Shards {
+        private final List<ReplicatedTable> served;
+
+        /// @param served all tables that it will write to
+        ReplicatedShards(List<ReplicatedTable> served) {
+            this.served = served;
+        }
+
+        @Override
+        public boolean write(WriteBatch resolved, WriteCompletion end) {
+            List<ReplicatedTable> ofParts = new ArrayList<>(resolved.count());
+            for (int i = 0; i < resolved.count(); i++) {
+                int at = 0;
+                while (served.get(at).store() != resolved.table(i)) {
+                    at++;
+                }
+                ofParts.add(served.get(at));
+            }
+            requirePlaces(ofParts, resolved, end);
+            return writes.write(ofParts, resolved, end);
+        }
+
+        @Override
+        public boolean isReplicated() {
+            return true;
         }
     }
 
@@ -158,7 +180,7 @@ public final class ReplicatedCounterWrites {
                             admission,
                             WriteOrigin.COUNTER,
                             admission.nanoTime() + timeoutNanos,
-                            ReplicaWriter.bytes(part.writes()),
+                            part.writes().bytes(),
                             _ -> start(),
                             new Result());
         }

@@ -5,14 +5,19 @@
 /// |---|---|
 /// | `ReplicatedCounterWrites` | chooses the leader and forwards the increment to it |
 /// | `CounterLeader` | applies increments to this node's shards |
+/// | `GroupCompletion` | reports the outcome of increments that are written as one |
 /// | `OwnShards`, `TableShards`, `SavedShards` | select these shards, and pass them to the next process |
 ///
 /// 1. The coordinator chooses one replica as the leader: itself if it is a replica, else the nearest. A slow
 ///    replica comes last ([io.helenus.engine.replication.request.LeaderOrder]).
 /// 2. The leader takes the partition lock, reads its own shard, adds the increment
 ///    ([io.helenus.engine.replication.replica.IncrementResolver]) and writes the new shard locally.
-/// 3. The leader then replicates the shard as an ordinary mutation. That mutation is idempotent, so it may arrive twice
-///    or become a hint.
+/// 3. The leader then releases the lock, and replicates the shard as an ordinary mutation. That mutation is idempotent, so it
+///    may arrive twice, late, or as a hint.
+///
+/// Increments that have waited for the lock at one consistency level take these steps together
+/// ([io.helenus.engine.replication.replica.GroupCommit]), with one sync and one message for each replica. Each total includes the
+/// increments before it, so all of them are stored or none.
 ///
 /// The increment itself is not idempotent, so it is applied at most once. The next replica leads it only if the leader
 /// cannot be connected to or refuses writes, as with a full disk. After a timeout the client cannot know whether it was

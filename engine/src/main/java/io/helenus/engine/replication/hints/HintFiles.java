@@ -1,7 +1,6 @@
 package io.helenus.engine.replication.hints;
 
 import io.helenus.engine.storage.files.StorageFiles;
-import io.helenus.sstable.file.BlockFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -41,15 +40,31 @@ final class HintFiles {
                 files.delete(path);
             }
         }
-        found.values().forEach(each -> each.sort(Comparator.comparingLong(file -> file.number)));
+        found.forEach((host, each) -> {
+            each.sort(Comparator.comparingLong(file -> file.number));
+            resync(files, each.getLast(), host, counts);
+        });
         return found;
+    }
+
+    /// The last process may have been killed before it fsynced a host's last file, or that fsync may have failed. It has
+    /// synced each earlier file, or reported its loss, before it began the next.
+    private static void resync(StorageFiles files, HintFile last, UUID host, HintCounts counts) {
+        try {
+            files.resync(last.path);
+        } catch (IOException e) {
+            LOG.error(
+                    "Hints may be lost: failed to fsync {}: {}. Repair host {} when the disk works again",
+                    last.path,
+                    e.toString(),
+                    host);
+            counts.reportLoss(host);
+        }
     }
 
     /// Whether it can be read.
     private static boolean check(StorageFiles files, HintFile file, UUID host) throws IOException {
-        try (HintReader reader = HintReader.open(files, file, host, new HintCounts());
-                BlockFile last = files.openToAppend(file.path)) {
-            last.force(); // a process that was killed has not
+        try (HintReader reader = HintReader.open(files, file, host, new HintCounts())) {
             file.bytes = reader.size();
             file.writtenMillis = Math.max(file.writtenMillis, files.lastModifiedMillis(file.path));
             return true;

@@ -9,6 +9,7 @@ import io.helenus.engine.replication.write.ReplayWriter;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.lookup.Lookup;
+import io.helenus.engine.storage.write.Durability;
 import io.helenus.engine.util.binary.Binary;
 import io.helenus.engine.util.clock.WallClock;
 import java.nio.ByteBuffer;
@@ -68,7 +69,7 @@ public final class HintSender {
             return;
         }
         if (isLeaving) { // this node's copy is about to be gone
-            left = WritePayload.withFsync(left);
+            left = WritePayload.with(Durability.DURABLE, left);
         }
         ReplicaNode node = replicas.node(host);
         if (isLeaving
@@ -98,7 +99,7 @@ public final class HintSender {
                     } else if (handsOver) {
                         forward(
                                 replicas.all().getFirst(),
-                                WritePayload.withFsync(payload),
+                                WritePayload.with(Durability.DURABLE, payload),
                                 begunMillis,
                                 answer);
                     } else {
@@ -127,7 +128,11 @@ public final class HintSender {
                             if (WritePayload.without(payload, this::isDropped) == null) {
                                 answer.refused("the table was dropped");
                             } else if (isLeaving) {
-                                forward(node, WritePayload.withFsync(payload), begunMillis, answer);
+                                forward(
+                                        node,
+                                        WritePayload.with(Durability.DURABLE, payload),
+                                        begunMillis,
+                                        answer);
                             } else {
                                 answer.notNow();
                             }

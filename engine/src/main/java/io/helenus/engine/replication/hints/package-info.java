@@ -52,7 +52,7 @@
 /// A hint survives a process crash once the callback that was passed with it (`Written`) has run,
 /// usually within a millisecond, and a power loss
 /// after `hints_flush_period`. A failed fsync is logged, and [io.helenus.engine.replication.hints.Hints#forceAll] reports it to
-/// every caller whose hints it may have covered.
+/// every caller whose hints it may have covered. Startup writes each host's last file again, in place, and fsyncs it.
 ///
 /// Hints are replayed at least once: after a restart a target may receive some again. An expired hint is
 /// never replayed, because it could resurrect data whose tombstone has been purged (`gc_grace_seconds`). The target may

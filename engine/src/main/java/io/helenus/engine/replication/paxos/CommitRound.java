@@ -18,7 +18,9 @@ import io.helenus.engine.replication.request.SpeculativeRetryTimer;
 import io.helenus.engine.replication.request.WriteType;
 import io.helenus.engine.replication.write.WriteRound;
 import io.helenus.engine.storage.mutation.WriteCallback;
+import io.helenus.engine.storage.write.Durability;
 import io.helenus.gossip.Endpoint;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -141,7 +143,7 @@ public final class CommitRound implements WriteRound.Listener, WriteCallback {
         copy.watch = calls.lateAnswers().watch(copy, calls.lateAnswers().nanoTime(), LATE_NANOS);
     }
 
-    /// The last replica's copy of a commit. Once that is durable on a quorum, it is an ordinary write without an fsync of its own.
+    /// The last replica's copy of a commit. Once that is durable on a quorum, it needs no fsync of its own.
     private final class ThirdCopy implements ResponseHandler, SpeculativeRetryTimer.Retryable {
         private final WriteRound write;
         private final ReplicaNode replica;
@@ -164,7 +166,7 @@ public final class CommitRound implements WriteRound.Listener, WriteCallback {
                 long nanos = calls.timeouts().write().toNanos();
                 calls.write(
                         replica,
-                        WritePayload.withoutFsync(payload),
+                        WritePayload.with(Durability.LOGGED, ByteBuffer.wrap(payload)),
                         WriteOrigin.CLIENT,
                         nanos,
                         this);

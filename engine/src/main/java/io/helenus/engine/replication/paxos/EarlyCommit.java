@@ -6,7 +6,6 @@ import io.helenus.engine.cluster.messaging.RequestFailure;
 import io.helenus.engine.cluster.messaging.ResponseHandler;
 import io.helenus.engine.cluster.placement.ReplicaNode;
 import io.helenus.engine.error.Callbacks;
-import io.helenus.engine.replication.paxos.PaxosAcceptor.Acceptance;
 import io.helenus.engine.replication.replica.ReplicaReader;
 import io.helenus.engine.replication.replica.ReplicaRequest;
 import io.helenus.engine.replication.replica.ReplicaServer;
@@ -17,6 +16,7 @@ import io.helenus.engine.replication.replica.protocol.ReplicaFormatException;
 import io.helenus.engine.replication.request.ReplicaClient;
 import io.helenus.engine.replication.write.WriteRound;
 import io.helenus.engine.storage.mutation.WriteCallback;
+import io.helenus.engine.storage.write.Durability;
 import io.helenus.gossip.Endpoint;
 import io.helenus.sstable.model.ByteWriter;
 import java.nio.ByteBuffer;
@@ -153,7 +153,7 @@ public final class EarlyCommit implements ResponseHandler {
         int commitAt = MESSAGE_AT + length;
         acceptor.ask(
                 Arrays.copyOfRange(bytes, MESSAGE_AT, commitAt),
-                Ballot.read(bytes, 0).isNone() ? Acceptance.LOGGED : Acceptance.SYNCED,
+                Ballot.read(bytes, 0).isNone() ? Durability.LOGGED : Durability.DURABLE,
                 new Served(request, bytes, commitAt, writes));
     }
 

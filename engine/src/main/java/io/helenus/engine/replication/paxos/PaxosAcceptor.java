@@ -19,6 +19,7 @@ import io.helenus.engine.storage.coverage.Purpose;
 import io.helenus.engine.storage.incarnation.EndedIncarnationException;
 import io.helenus.engine.storage.lookup.Lookup;
 import io.helenus.engine.storage.mutation.WriteCallback;
+import io.helenus.engine.storage.write.Durability;
 import io.helenus.engine.util.background.Backoff;
 import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.model.ByteWriter;
@@ -62,15 +63,6 @@ public final class PaxosAcceptor {
 
     /// Up to this, one more fsync in a row delays an LWT by about the round trip and the wait for a group that it saves.
     private static final long QUICK_SYNC_NANOS = 2_000_000;
-
-    /// How an accepted proposal is stored before the response.
-    enum Acceptance {
-        SYNCED,
-        /// In the commit log, for a requester that relies only on the fsync of the commit that it writes next.
-        LOGGED,
-        /// Likewise, and also for a promise, but only in the memtable: for the only replica, whose crash ends its proposer too.
-        UNLOGGED
-    }
 
     /// The buffers for handling a request. One thread at a time.
     private static final class Buffers {
@@ -155,10 +147,12 @@ public final class PaxosAcceptor {
 
     /// @param payload a [PaxosMessage]
     public void ask(byte[] payload, ReplicaReader.Requester asker) {
-        ask(payload, Acceptance.SYNCED, asker);
+        ask(payload, Durability.DURABLE, asker);
     }
 
-    void ask(byte[] payload, Acceptance acceptance, ReplicaReader.Requester asker) {
+    /// @param acceptance of a proposal. `LOGGED` is for a requester that relies only on the fsync of the commit that it writes
+    ///     next. `UNLOGGED` also applies to a promise, and is for the only replica, whose crash ends its proposer too
+    void ask(byte[] payload, Durability acceptance, ReplicaReader.Requester asker) {
         PaxosMessage question;
         TableStore table;
         try {
@@ -182,9 +176,7 @@ public final class PaxosAcceptor {
     /// Whether a proposal should carry its commit, which takes fewer fsyncs, but one more in a row.
     boolean syncsQuickly() {
         CommitLogStats log = storage.logStats();
-        return log != null
-                && !storage.syncsEveryWrite()
-                && log.lastForceNanos() <= QUICK_SYNC_NANOS;
+        return log != null && log.lastForceNanos() <= QUICK_SYNC_NANOS;
     }
 
     /// Whether it has accepted a proposal whose commit is missing.
@@ -232,7 +224,7 @@ public final class PaxosAcceptor {
         private final TableStore table;
         private final ReplicaReader.Requester asker;
         private final byte[] partition;
-        private final Acceptance acceptance;
+        private final Durability acceptance;
         private Turn turn; // set before it is used
         private Ballot awaited = Ballot.NONE;
         private Ballot nextPromise = Ballot.NONE;
@@ -245,7 +237,7 @@ public final class PaxosAcceptor {
         ServedRequest(
                 PaxosMessage question,
                 TableStore table,
-                Acceptance acceptance,
+                Durability acceptance,
                 ReplicaReader.Requester asker) {
             this.acceptance = acceptance;
             this.question = question;
@@ -496,32 +488,33 @@ public final class PaxosAcceptor {
         }
 
         private void write(byte[] mutation, int length) {
-            WriteOutcome outcome;
-            boolean isPromise = question.proposal() == null;
-            boolean isCovered =
-                    question.isWithdrawal() || isPromise && limit.covers(question.ballot());
-            PromiseLimit.Stored next =
-                    isPromise && !isCovered ? limit.raisedFor(question.ballot()) : null;
-            // A proposal that is too large for the commit log could never be finished.
-            if (isCovered
-                    || acceptance == Acceptance.UNLOGGED
-                            && length <= storage.recordBytesMax() / 2) {
-                // After any restart the limit stands in for a promise, and a lost withdrawal only
-                // costs a round.
-                outcome = storage.writeUnlogged(table, mutation, length, this);
-            } else if (acceptance == Acceptance.LOGGED && !isPromise) {
-                outcome = storage.write(table, mutation, 0, length, this);
-            } else if (next == null) {
-                outcome = storage.writeForced(table, mutation, 0, length, this);
-            } else {
+            WriteBatch batch = new WriteBatch().add(table, mutation, 0, length);
+            Durability durability = durability(length);
+            if (durability == Durability.DURABLE && question.proposal() == null) {
+                PromiseLimit.Stored next = limit.raisedFor(question.ballot());
                 nextLimit = next;
-                WriteBatch both = new WriteBatch().add(table, mutation, 0, length);
-                outcome =
-                        storage.writeForced(both.add(table, new PaxosStateRow().limit(next)), this);
+                if (next != null) {
+                    batch.add(table, new PaxosStateRow().limit(next));
+                }
             }
-            if (outcome == WriteOutcome.APPLIED) {
+            if (storage.write(batch, durability, this) == WriteOutcome.APPLIED) {
                 applied();
             }
+        }
+
+        private Durability durability(int length) {
+            boolean isPromise = question.proposal() == null;
+            // After any restart the limit stands in for a promise, and a lost withdrawal only
+            // costs a round.
+            if (question.isWithdrawal() || isPromise && limit.covers(question.ballot())) {
+                return Durability.UNLOGGED;
+            }
+            // A proposal that is too large for the commit log could never be finished.
+            boolean isAllowed =
+                    acceptance == Durability.UNLOGGED
+                            ? length <= storage.recordBytesMax() / 2
+                            : !isPromise;
+            return isAllowed ? acceptance : Durability.DURABLE;
         }
 
         @Override

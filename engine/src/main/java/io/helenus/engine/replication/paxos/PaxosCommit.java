@@ -3,6 +3,7 @@ package io.helenus.engine.replication.paxos;
 import io.helenus.engine.cluster.placement.ReplicaSet;
 import io.helenus.engine.cluster.placement.ReplicatedTable;
 import io.helenus.engine.replication.replica.protocol.WritePayload;
+import io.helenus.engine.storage.write.Durability;
 import io.helenus.sstable.model.ByteWriter;
 import org.jspecify.annotations.Nullable;
 
@@ -33,7 +34,9 @@ final class PaxosCommit {
             @Nullable ReplicaSet to) {
         RegisterChange register = RegisterChange.of(proposal);
         byte[] mutation = register == null ? proposal.change() : register.mutation();
-        ByteWriter payload = WritePayload.begin(register == null || register.isSynced());
+        // The next proposer repeats a lost commit, from the proposal that a quorum has synced.
+        boolean isBare = register != null && !register.isSynced();
+        ByteWriter payload = WritePayload.begin(isBare ? Durability.LOGGED : Durability.DURABLE);
         if (table != null && mutation.length > 0) {
             add(payload, table, mutation, to);
         }
@@ -45,7 +48,7 @@ final class PaxosCommit {
 
     /// A synced write of a decided mutation, without a commit marker.
     static byte[] mutationOnly(ReplicatedTable table, byte[] mutation, @Nullable ReplicaSet to) {
-        ByteWriter payload = WritePayload.begin(true);
+        ByteWriter payload = WritePayload.begin(Durability.DURABLE);
         add(payload, table, mutation, to);
         return payload.toArray();
     }

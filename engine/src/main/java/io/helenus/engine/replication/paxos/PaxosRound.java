@@ -6,7 +6,6 @@ import io.helenus.engine.cluster.messaging.ResponseHandler;
 import io.helenus.engine.cluster.placement.ReplicaNode;
 import io.helenus.engine.cluster.placement.ReplicaSet;
 import io.helenus.engine.coordinator.ConsistencyLevel;
-import io.helenus.engine.replication.paxos.PaxosAcceptor.Acceptance;
 import io.helenus.engine.replication.read.ReadRound;
 import io.helenus.engine.replication.replica.LocalQueryTask;
 import io.helenus.engine.replication.replica.ReplicaAdmission;
@@ -15,6 +14,7 @@ import io.helenus.engine.replication.replica.protocol.ReplicaFailedException;
 import io.helenus.engine.replication.replica.protocol.ReplicaFormatException;
 import io.helenus.engine.replication.request.ReplicaClient;
 import io.helenus.engine.replication.request.SpeculativeRetryTimer;
+import io.helenus.engine.storage.write.Durability;
 import io.helenus.gossip.Endpoint;
 import io.helenus.sstable.model.ByteWriter;
 import java.nio.ByteBuffer;
@@ -49,7 +49,7 @@ final class PaxosRound
     private final Runnable wake;
     private final ByteBuffer payload;
     private long endNanos; // set before anybody is asked
-    private Acceptance acceptance = Acceptance.SYNCED; // likewise
+    private Durability acceptance = Durability.DURABLE; // likewise
     private SpeculativeRetryTimer.@Nullable Watch watch; // of the thread that begins it
     private final List<Promise> answers = new ArrayList<>(); // guarded by this, as the rest
     private final List<@Nullable Endpoint> answered = new ArrayList<>(); // null for this node
@@ -98,7 +98,7 @@ final class PaxosRound
 
     /// Before [#begin], if this node is the only replica: has it promise or accept without an fsync.
     void deferSync() {
-        acceptance = Acceptance.UNLOGGED;
+        acceptance = Durability.UNLOGGED;
     }
 
     /// Before [#begin]; see [StaleProposals].

@@ -129,10 +129,10 @@ record RegisterRounds(
     }
 
     /// The replica that need not fsync a commit, because this node and another one are enough; null if there is none. A backup
-    /// records only the synced commits of transactions.
+    /// records only synced commits, so to it that replica is one whose copy is late. Locks and commit records are synced on all.
     private @Nullable ReplicaNode unneeded(
             Proposal decided, ReplicaSet replicas, ReplicaNode committed, ConsistencyLevel wanted) {
-        if (RegisterChange.needsRecovery(decided)
+        if (RegisterChange.isHeld(decided)
                 || replicas.size() != 3
                 || replicas.writes() != 3
                 || keyspace.spansDatacenters()

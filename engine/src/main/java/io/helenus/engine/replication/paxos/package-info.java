@@ -35,7 +35,7 @@
 /// 3. **Propose.** Once a quorum has fsynced the proposal, it is decided.
 /// 4. **Commit.** All replicas get one write with the mutations, the value and a *commit marker*, the ballot. It takes the write
 ///    path ([io.helenus.engine.replication.write.WriteRound]), so a replica that misses it gets a hint. It is fsynced and
-///    awaited if it has mutations. For a regional table, the other regions get only the mutations, and are not awaited.
+///    awaited if it has mutations, and otherwise only logged. For a regional table, the other regions get only the mutations, and are not awaited.
 ///
 /// If the prepare finds an accepted proposal that is not committed, the proposer first proposes it again and commits it to a
 /// quorum. The rows in the promises are used only if all those replicas report the same last commit and no later proposal;
@@ -53,9 +53,9 @@
 /// accepted the ballot too, so both responses arrive one round trip after the proposal. The other replicas get the commit as usual.
 ///
 /// An uncontended write on an event loop saves fsyncs as well: its early commit *carries* the proposal. The other acceptor logs the
-/// proposal and fsyncs it with the commit, and then the proposer's replica commits. For a plain LWT whose level these two meet, the
-/// third replica's commit follows as an ordinary write, unless the proposer's fsync takes over 20 ms. That makes three fsyncs and six
-/// messages instead of five and eight. The three are in a row, so it needs `commitlog_sync: periodic` and a last fsync within 2 ms.
+/// proposal and fsyncs it with the commit, and then the proposer's replica commits. If these two meet its level and the register is not held, the
+/// third replica's commit follows without an fsync of its own, unless the proposer's fsync takes over 20 ms. That makes three fsyncs and
+/// six messages instead of five and eight. The three are in a row, so it needs a last fsync within 2 ms.
 /// If the carried commit fails, the proposal is sent again without it.
 ///
 /// A promise that no commit has followed is *open*: a minority may have accepted a proposal in it. An owner that has found no open

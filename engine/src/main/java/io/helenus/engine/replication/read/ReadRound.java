@@ -229,11 +229,15 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
 
     /// Adds a response that a Paxos promise has carried, to a round that was not begun.
     ///
-    /// @param from null for this node; a pending replica's response is ignored
+    /// @param from null for this node; a pending replica's response is ignored, and so is that of a replica with lost
+    ///     writes if enough others are up
     public void addResponse(@Nullable Endpoint from, byte[] response) {
         for (int i = 0; i < replicas.size(); i++) {
             ReplicaNode node = replicas.get(i);
             if (from == null ? node.isSelf() : node.endpoint().equals(from)) {
+                if (node.hasLostWrites() && replicas.intact(level) >= required) {
+                    return;
+                }
                 synchronized (this) {
                     outstanding++;
                 }

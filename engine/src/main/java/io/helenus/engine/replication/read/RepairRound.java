@@ -12,6 +12,7 @@ import io.helenus.engine.replication.replica.protocol.WritePayload;
 import io.helenus.engine.replication.request.ReplicaClient;
 import io.helenus.engine.replication.request.ResponseWaiter;
 import io.helenus.engine.storage.mutation.WriteCallback;
+import io.helenus.engine.storage.write.Durability;
 import io.helenus.gossip.Endpoint;
 import io.helenus.sstable.model.ByteWriter;
 import java.nio.ByteBuffer;
@@ -22,7 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// Sends repair mutations to replicas, usually in one step. A partition that exceeds a commit log record is split
@@ -40,7 +41,7 @@ public final class RepairRound {
     private final ReplicaClient calls;
     private final List<Step> steps = new ArrayList<>();
     private final WriteOrigin origin;
-    private final Predicate<ReplicaNode> needsFsync;
+    private final Function<ReplicaNode, Durability> durability;
     private final ResponseWaiter waiting;
     private long ageMicros;
     private int begun; // steps
@@ -52,20 +53,20 @@ public final class RepairRound {
             UUID table,
             List<ReplicaDiff.Missing> missing,
             ResponseWaiter waiting) {
-        this(calls, table, missing, WriteOrigin.READ_REPAIR, _ -> false, waiting);
+        this(calls, table, missing, WriteOrigin.READ_REPAIR, _ -> Durability.CONFIGURED, waiting);
     }
 
-    /// @param needsFsync whether a replica has to fsync before it acknowledges
+    /// @param durability of the writes to each replica
     public RepairRound(
             ReplicaClient calls,
             UUID table,
             List<ReplicaDiff.Missing> missing,
             WriteOrigin origin,
-            Predicate<ReplicaNode> needsFsync,
+            Function<ReplicaNode, Durability> durability,
             ResponseWaiter waiting) {
         this.calls = calls;
         this.origin = origin;
-        this.needsFsync = needsFsync;
+        this.durability = durability;
         this.waiting = waiting;
         for (ReplicaDiff.Missing each : missing) {
             List<ByteWriter> parts = MutationSplitter.of(each.mutation(), calls.repairBytesMax());
@@ -134,7 +135,7 @@ public final class RepairRound {
             int bytesMax = Math.min(MESSAGE_BYTES, calls.repairBytesMax());
             ByteWriter payload = last.get(replica);
             if (payload == null || payload.length() + mutation.length() > bytesMax) {
-                payload = WritePayload.begin(needsFsync.test(replica));
+                payload = WritePayload.begin(durability.apply(replica));
                 last.put(replica, payload);
                 messages.add(new Acknowledgement(replica, payload));
             }

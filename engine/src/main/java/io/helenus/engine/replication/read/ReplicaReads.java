@@ -189,12 +189,21 @@ final class ReplicaReads implements ReplicaIndexScan.Rounds {
 
     private ReadRound round(ReplicaSet replicas, ReadRequest request) {
         long delay = retryNanos;
-        if (keyspace.required(level) == 1 && replicas.hasOnlyStaleSpares(level)) {
+        if (wouldRetryOnStaleReplica(replicas)) {
             delay = Math.max(delay, SpeculativeRetryDelay.stalled(calls.timeoutNanos(request)));
         }
         return new ReadRound(calls, keyspace, replicas, request, level, delay, waiting)
                 .preferringEachQuorum(mayMissTransactions())
                 .profiledBy(profile);
+    }
+
+    /// A stale replica should replace only one that has stalled, and not one that is merely late.
+    private boolean wouldRetryOnStaleReplica(ReplicaSet replicas) {
+        int required = keyspace.required(level);
+        int intact = replicas.intact(level);
+        return required == 1 && replicas.hasOnlyStaleSpares(level)
+                || (intact == required || intact > required && retryNanos == 0)
+                        && intact < replicas.alive(level);
     }
 
     /// A transaction is acknowledged once a quorum of its coordinator's data centre has its rows. Reads by key find its

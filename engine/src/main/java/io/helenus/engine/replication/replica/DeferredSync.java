@@ -1,43 +1,75 @@
 package io.helenus.engine.replication.replica;
 
+import io.helenus.engine.cluster.messaging.Timer;
 import io.helenus.engine.error.Callbacks;
-import io.helenus.engine.schema.SchemaNames;
 import io.helenus.engine.storage.StorageEngine;
-import io.helenus.engine.storage.WriteBatch;
 import io.helenus.engine.storage.mutation.WriteCallback;
+import java.util.ArrayList;
+import java.util.List;
 
-/// Fsyncs the commit log after a replayed write has been applied, and then acknowledges it. A write to a table with views
-/// holds its partition lock until it is applied, so with the fsync first, each hint of a partition would need its own.
-record DeferredSync(StorageEngine storage, WriteCallback callback) implements WriteCallback {
-    static boolean appliesTo(WriteBatch batch) {
-        for (int i = 0; i < batch.count(); i++) {
-            if (SchemaNames.isSystem(batch.table(i).name().keyspace())) {
-                return false; // Paxos state must be durable before it is visible
+/// Delays the acknowledgements of logged writes that no client waits for, until the commit log is synced. The writes of one
+/// period share a sync at its end, and need none if another write has caused one. Their [ReplicaBudget] bounds them. Any thread.
+final class DeferredSync {
+    /// A change feed is held back until all replicas have acknowledged an LWT, so this is short.
+    private static final long PERIOD_NANOS = 50_000_000;
+
+    private final StorageEngine storage;
+    private final Timer timer;
+    private List<WriteCallback> waiting = new ArrayList<>(); // guarded by this
+
+    DeferredSync(StorageEngine storage, Timer timer) {
+        this.storage = storage;
+        this.timer = timer;
+    }
+
+    /// @return the callback to give to storage
+    WriteCallback before(WriteCallback acknowledgement) {
+        return new WriteCallback() {
+            @Override
+            public void applied() {
+                if (add(acknowledgement)) {
+                    timer.after(PERIOD_NANOS, DeferredSync.this::sync);
+                }
             }
+
+            @Override
+            public void failed(Throwable failure) {
+                acknowledgement.failed(failure);
+            }
+
+            @Override
+            public boolean isExpired() {
+                return acknowledgement.isExpired();
+            }
+        };
+    }
+
+    /// @return whether it begins a period
+    private synchronized boolean add(WriteCallback acknowledgement) {
+        waiting.add(acknowledgement);
+        return waiting.size() == 1;
+    }
+
+    private synchronized List<WriteCallback> takeAll() {
+        List<WriteCallback> taken = waiting;
+        waiting = new ArrayList<>();
+        return taken;
+    }
+
+    private void sync() {
+        WriteCallback all = new GroupCallback(takeAll());
+        try {
+            Callbacks.whenComplete(
+                    storage.syncLog(),
+                    (_, failure) -> {
+                        if (failure == null) {
+                            all.applied();
+                        } else {
+                            all.failed(failure);
+                        }
+                    });
+        } catch (RuntimeException e) {
+            all.failed(e);
         }
-        return batch.lacksFollowing();
-    }
-
-    @Override
-    public void applied() {
-        Callbacks.whenComplete(
-                storage.syncLog(),
-                (_, failure) -> {
-                    if (failure == null) {
-                        callback.applied();
-                    } else {
-                        callback.failed(failure);
-                    }
-                });
-    }
-
-    @Override
-    public void failed(Throwable failure) {
-        callback.failed(failure);
-    }
-
-    @Override
-    public boolean isExpired() {
-        return callback.isExpired();
     }
 }

@@ -9,12 +9,16 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -22,9 +26,11 @@ import org.jspecify.annotations.Nullable;
 /// back when it gets the lock; no thread blocks. Any thread.
 ///
 /// An LWT holds its lock over several round trips and fsyncs, so other partitions must not wait for it. Tokens are
-/// therefore locked individually, in stripes of four slots. The 1,024 slots bound the operations in progress, and with
-/// them their memory. An operation with several tokens in one stripe locks that stripe exclusively. Stripes are locked
+/// therefore locked individually, in stripes of four slots. The 1,024 slots bound the operations and groups in progress, and
+/// with them their memory. An operation with several tokens in one stripe locks that stripe exclusively. Stripes are locked
 /// in ascending order, which prevents deadlock.
+///
+/// A holder may [take over][Turn#takeWaiters] the requests that wait for it, which is how [GroupCommit] forms its groups.
 ///
 /// A request waits until its [Timeout]. It then leaves the queue and is never run. One timer checks all waiters, and runs
 /// only while there are any.
@@ -152,6 +158,10 @@ public final class PartitionLocks {
         executor.execute(turn);
     }
 
+    private void unlock(Claim claim) {
+        advanceGranted(stripes[claim.stripe].unlock(claim));
+    }
+
     private void advanceGranted(List<Turn> granted) {
         for (Turn waiter : granted) {
             waiter.entered++;
@@ -186,6 +196,11 @@ public final class PartitionLocks {
 
         static Claim exclusive(int stripe) {
             return new Claim(stripe, 0, true);
+        }
+
+        boolean covers(Claim other) {
+            return stripe == other.stripe
+                    && (isExclusive || !other.isExclusive && token == other.token);
         }
     }
 
@@ -232,6 +247,21 @@ public final class PartitionLocks {
             if (!claim.isExclusive) {
                 evaluatedSeconds[slotOf(claim.token)] = seconds;
             }
+        }
+
+        /// The first waiters that a held claim blocks, up to an exclusive one.
+        synchronized List<Turn> blockedBy(Claim held, int max) {
+            return waiting.stream()
+                    .limit(max)
+                    .takeWhile(waiter -> !waiter.next().isExclusive)
+                    .filter(waiter -> held.covers(waiter.next()))
+                    .toList();
+        }
+
+        /// @param waiter not an exclusive one
+        /// @return false if it has timed out meanwhile
+        synchronized boolean remove(Turn waiter) {
+            return waiting.remove(waiter);
         }
 
         synchronized boolean hasWaiters() {
@@ -307,6 +337,8 @@ public final class PartitionLocks {
         private final long deadlineNanos;
         private int entered; // by the thread that advances it; the stripes' monitors order those
         private boolean ended;
+        private @Nullable Runnable onEnd;
+        private Set<Claim> taken = Set.of(); // the locks of the waiters that it has taken over
 
         private Turn(Claim[] claims, @Nullable Task task, @Nullable Timeout timeout) {
             this.claims = claims;
@@ -340,6 +372,80 @@ public final class PartitionLocks {
             }
         }
 
+        /// For the holder, before it passes the lock to another thread. Removes waiters from the queues of its partitions, and
+        /// holds their other locks from now on. A waiter is left if one of those is not free.
+        ///
+        /// @param max how many waiters to consider
+        /// @param accepts asked once for each candidate, in the order of arrival
+        /// @return the tasks that will never be run or timed out, so the holder has to complete them
+        public List<Task> takeWaiters(int max, Predicate<Task> accepts) {
+            List<Task> tasks = new ArrayList<>();
+            long now = nanoTime.getAsLong();
+            for (Claim claim : claims) {
+                for (Turn waiter : stripes[claim.stripe].blockedBy(claim, max - tasks.size())) {
+                    Task next = waiter.task;
+                    if (next != null
+                            && !waiter.isExpired(now)
+                            && accepts.test(next)
+                            && take(waiter)) {
+                        tasks.add(next);
+                    }
+                }
+            }
+            return tasks;
+        }
+
+        /// Like [#takeWaiters], for waiters that do not depend on each other. They run beside the holder, on the executor.
+        ///
+        /// @return the holder's turn from now on. The locks are released when it and the waiters' turns have ended
+        public Turn share(int max, Predicate<Task> accepts) {
+            List<Task> others = takeWaiters(max, accepts);
+            if (others.isEmpty()) {
+                return this;
+            }
+            AtomicInteger open = new AtomicInteger(others.size() + 1);
+            others.forEach(other -> executor.execute(newShare(other, open)));
+            return newShare(null, open);
+        }
+
+        private Turn newShare(@Nullable Task of, AtomicInteger open) {
+            Turn share = new Turn(new Claim[0], of, null);
+            share.onEnd =
+                    () -> {
+                        if (open.decrementAndGet() == 0) {
+                            end();
+                        }
+                    };
+            return share;
+        }
+
+        /// Never waits for a lock, so their order does not matter.
+        private boolean take(Turn waiter) {
+            List<Claim> more = new ArrayList<>(0);
+            boolean isTaken = true;
+            for (int i = waiter.entered + 1; isTaken && i < waiter.claims.length; i++) {
+                Claim claim = waiter.claims[i];
+                if (!holds(claim)) {
+                    isTaken = stripes[claim.stripe].tryLock(claim) && more.add(claim);
+                }
+            }
+            if (!isTaken || !stripes[waiter.next().stripe].remove(waiter)) {
+                more.forEach(PartitionLocks.this::unlock);
+                return false;
+            }
+            more.addAll(Arrays.asList(waiter.claims).subList(0, waiter.entered));
+            if (!more.isEmpty()) {
+                taken = taken.isEmpty() ? new LinkedHashSet<>() : taken;
+                taken.addAll(more);
+            }
+            return true;
+        }
+
+        private boolean holds(Claim claim) {
+            return taken.contains(claim)
+                    || Arrays.stream(claims).anyMatch(own -> own.covers(claim));
+        }
+
         /// For the holder, before it reads the time of an LWT's conditions, which is no earlier than this.
         public void evaluatesAt(long seconds) {
             for (Claim claim : claims) {
@@ -356,7 +462,11 @@ public final class PartitionLocks {
                 ended = true;
             }
             for (int i = 0; i < entered; i++) {
-                advanceGranted(stripes[claims[i].stripe].unlock(claims[i]));
+                unlock(claims[i]);
+            }
+            taken.forEach(PartitionLocks.this::unlock);
+            if (onEnd != null) {
+                onEnd.run();
             }
         }
     }

@@ -76,6 +76,6 @@ public final class RecoveryGate {
 
     public static RuntimeException refusal() {
         return new IllegalStateException(
-                "The replica may have been rolled back to an old data directory, and has not caught up yet; see 'nodetool status' there");
+                "The replica may have lost acknowledged writes in a rollback or a crash, and has not caught up yet; see 'nodetool status' there");
     }
 }

@@ -15,6 +15,7 @@ import io.helenus.engine.replication.replica.protocol.WritePayload;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.lookup.Lookup;
+import io.helenus.engine.storage.write.Durability;
 import io.helenus.engine.util.binary.Binary;
 import io.helenus.engine.util.clock.MonotonicClock;
 import io.helenus.engine.util.shortcut.Shortcut;
@@ -263,7 +264,7 @@ public final class ReplicaServer {
         }
         long begunNanos = nanoTime.getAsLong();
         // A leaving node or a replay sets the fsync flag on the hints that it hands over.
-        boolean isHandover = WritePayload.isForced(write.payload());
+        boolean isHandover = WritePayload.durability(write.payload()) == Durability.DURABLE;
 
         HintSink.Kept respond =
                 isKept -> {
@@ -287,7 +288,7 @@ public final class ReplicaServer {
                                 respond)
                         : missed.keep(
                                 write.host(),
-                                WritePayload.withFsync(write.payload()),
+                                WritePayload.with(Durability.DURABLE, write.payload()),
                                 write.begunMillis(),
                                 write.graceSeconds(),
                                 respond);

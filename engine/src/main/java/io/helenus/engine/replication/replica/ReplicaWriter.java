@@ -13,6 +13,7 @@ import io.helenus.engine.storage.WriteOutcome;
 import io.helenus.engine.storage.incarnation.EndedIncarnationException;
 import io.helenus.engine.storage.mutation.MutationReader;
 import io.helenus.engine.storage.mutation.WriteCallback;
+import io.helenus.engine.storage.write.Durability;
 import io.helenus.engine.storage.write.MissingViewUpdatesException;
 import io.helenus.engine.storage.write.WritesRefusedException;
 import io.helenus.engine.util.tracing.Trace;
@@ -50,6 +51,7 @@ public final class ReplicaWriter {
     private final ReplicaAdmission admission;
     private final SlowReplicas slow;
     private final long timeoutNanos;
+    private final DeferredSync deferredSync;
     private volatile ChangeFence fence = ChangeFence.NONE;
     private volatile @Nullable String fullDisk;
     private volatile @Nullable CommitCheck commits;
@@ -66,6 +68,7 @@ public final class ReplicaWriter {
         this.admission = admission;
         this.slow = slow;
         this.timeoutNanos = timeoutNanos;
+        deferredSync = new DeferredSync(storage, admission.timer());
     }
 
     /// Called once, before the first write.
@@ -122,11 +125,14 @@ public final class ReplicaWriter {
     /// @param observer wraps the callback that storage gets, and so sees the write end even after its timeout
     /// @param callback always called, perhaps within this call
     public void admit(
-            WriteBatch batch, UnaryOperator<WriteCallback> observer, WriteCallback callback) {
+            WriteBatch batch,
+            Durability durability,
+            UnaryOperator<WriteCallback> observer,
+            WriteCallback callback) {
         admit(
                 WriteOrigin.CLIENT,
-                bytes(batch),
-                task -> begin(batch, false, observer.apply(task)),
+                batch.bytes(),
+                task -> begin(batch, durability, observer.apply(task)),
                 callback);
     }
 
@@ -134,14 +140,6 @@ public final class ReplicaWriter {
             WriteOrigin origin, long bytes, Consumer<WriteCallback> work, WriteCallback callback) {
         long deadline = admission.nanoTime() + timeoutNanos;
         admission.write(new LocalWriteTask(admission, origin, deadline, bytes, work, callback));
-    }
-
-    public static long bytes(WriteBatch batch) {
-        long bytes = 0;
-        for (int i = 0; i < batch.count(); i++) {
-            bytes += batch.length(i);
-        }
-        return bytes;
     }
 
     /// Applies the payload of a [ReplicaTask] that has been admitted.
@@ -155,25 +153,27 @@ public final class ReplicaWriter {
             task.failed(e);
             return;
         }
-        boolean isForced = WritePayload.isForced(payload);
+        Durability durability = WritePayload.durability(payload);
         CommitCheck check = commits;
         if (check != null && check.isNeeded(batch, origin)) {
-            check.check(batch, origin, task, allowed -> apply(allowed, isForced, origin, task));
+            check.check(batch, origin, task, allowed -> apply(allowed, durability, origin, task));
         } else {
-            apply(batch, isForced, origin, task);
+            apply(batch, durability, origin, task);
         }
     }
 
-    private void apply(WriteBatch batch, boolean isForced, WriteOrigin origin, WriteCallback task) {
+    private void apply(
+            WriteBatch batch, Durability durability, WriteOrigin origin, WriteCallback task) {
         if (batch.count() == 0) {
             task.applied(); // it came too late
         } else {
-            boolean isExemptFromSpace = isForced && origin != WriteOrigin.HINT; // a hint can wait
+            boolean isSynced = durability == Durability.DURABLE;
+            boolean isExemptFromSpace = isSynced && origin != WriteOrigin.HINT; // a hint can wait
             if (!isExemptFromSpace && rejectsForSpace(batch, origin, task)) {
                 return;
             }
             // Paxos commits are fsynced. Their holds protect their changes, not the fence.
-            boolean isFenced = origin == WriteOrigin.CLIENT && !isForced;
+            boolean isFenced = origin == WriteOrigin.CLIENT && !isSynced;
             TableStore ended = isFenced ? batch.firstStale() : null;
             if (ended != null) {
                 // The coordinator has missed a TRUNCATE that may have returned before this write
@@ -181,18 +181,42 @@ public final class ReplicaWriter {
                 task.failed(new EndedIncarnationException(ended.toString()));
                 return;
             }
-            WriteCallback guarded = fence.guard(batch, isFenced, task);
-            if (isForced && origin == WriteOrigin.HINT && DeferredSync.appliesTo(batch)) {
-                begin(batch, false, new DeferredSync(storage, guarded));
+            if (durability == Durability.LOGGED) {
+                applyLogged(batch, isFenced, task);
                 return;
             }
+            WriteCallback guarded = fence.guard(batch, isFenced, task);
             // Repair and streaming write large batches, which no peer's writes compare with.
             LatencySample sample =
                     origin == WriteOrigin.CLIENT
-                            ? slow.sampleLocally(RequestKind.ofWrite(isForced))
+                            ? slow.sampleLocally(RequestKind.ofWrite(isSynced))
                             : null;
-            begin(batch, isForced, sample == null ? guarded : new Sampled(sample, guarded));
+            begin(batch, durability, sample == null ? guarded : new Sampled(sample, guarded));
         }
+    }
+
+    /// The coordinator stores no hint for an acknowledged write, so rows are acknowledged only once they are as durable as
+    /// `commitlog_sync` promises.
+    private void applyLogged(WriteBatch batch, boolean isFenced, WriteCallback task) {
+        if (!hasUserRows(batch)) {
+            begin(batch, Durability.LOGGED, task);
+        } else if (storage.syncsEveryWrite()) {
+            begin(
+                    batch,
+                    Durability.LOGGED,
+                    fence.guard(batch, isFenced, deferredSync.before(task)));
+        } else {
+            begin(batch, Durability.CONFIGURED, fence.guard(batch, isFenced, task));
+        }
+    }
+
+    private static boolean hasUserRows(WriteBatch batch) {
+        for (int i = 0; i < batch.count(); i++) {
+            if (!SchemaNames.isSystem(batch.table(i).name().keyspace())) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /// Measures a write to the local replica, whichever node coordinates it.
@@ -225,23 +249,23 @@ public final class ReplicaWriter {
     /// @param task always called, perhaps within this call
     public void apply(WriteBatch batch, WriteCallback task) {
         if (!rejectsForSpace(batch, WriteOrigin.CLIENT, task)) {
-            begin(batch, false, task);
+            begin(batch, Durability.CONFIGURED, task);
         }
     }
 
-    private void begin(WriteBatch batch, boolean isForced, WriteCallback callback) {
+    private void begin(WriteBatch batch, Durability durability, WriteCallback callback) {
         if (storage.mayWrite()) {
-            writeNow(batch, isForced, callback);
+            writeNow(batch, durability, callback);
         } else {
-            enqueue(batch, isForced, callback);
+            enqueue(batch, durability, callback);
         }
     }
 
     /// Applies a write when storage has caught up.
     ///
     /// @param batch whose bytes nobody changes any more
-    public void enqueue(WriteBatch batch, boolean isForced, WriteCallback callback) {
-        admission.storageQueue().add(() -> writeNow(batch, isForced, callback), callback);
+    public void enqueue(WriteBatch batch, Durability durability, WriteCallback callback) {
+        admission.storageQueue().add(() -> writeNow(batch, durability, callback), callback);
     }
 
     /// How long a record of the commit log can be.
@@ -253,14 +277,14 @@ public final class ReplicaWriter {
         return storage.lookup(id).orElseThrow();
     }
 
-    private void writeNow(WriteBatch batch, boolean isForced, WriteCallback callback) {
+    private void writeNow(WriteBatch batch, Durability durability, WriteCallback callback) {
         Trace trace = Trace.current();
         if (trace != null) {
             trace.add("Writing %s mutations to commit log and memtable".formatted(batch.count()));
         }
         WriteOutcome outcome;
         try {
-            outcome = write(batch, isForced, callback);
+            outcome = write(batch, durability, callback);
         } catch (RuntimeException e) {
             callback.failed(e);
             return;
@@ -272,17 +296,16 @@ public final class ReplicaWriter {
 
     /// Writes what storage is ready for, with all that follows from it.
     ///
-    /// @param isForced seen after its record has been forced
     /// @param later told if this returns `LATER`
-    public WriteOutcome write(WriteBatch batch, boolean isForced, WriteCallback later) {
+    public WriteOutcome write(WriteBatch batch, Durability durability, WriteCallback later) {
         if (!batch.lacksFollowing()) {
             try {
-                return isForced ? storage.writeForced(batch, later) : storage.write(batch, later);
+                return storage.write(batch, durability, later);
             } catch (MissingViewUpdatesException _) {
                 // somebody follows one of the tables by now
             }
         }
-        return views.write(batch, isForced, later);
+        return views.write(batch, durability, later);
     }
 
     /// The same with one mutation.
@@ -294,7 +317,7 @@ public final class ReplicaWriter {
                 // as above
             }
         }
-        return views.write(new WriteBatch().add(table, mutation), false, later);
+        return views.write(new WriteBatch().add(table, mutation), Durability.CONFIGURED, later);
     }
 
     /// Takes all rows of a table away, and all that follows from them.

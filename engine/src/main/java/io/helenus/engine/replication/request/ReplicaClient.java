@@ -26,6 +26,7 @@ import io.helenus.engine.replication.replica.protocol.StoreHintRequest;
 import io.helenus.engine.replication.replica.protocol.WritePayload;
 import io.helenus.engine.storage.mutation.WriteCallback;
 import io.helenus.engine.storage.tombstone.TombstoneRules;
+import io.helenus.engine.storage.write.Durability;
 import io.helenus.engine.util.clock.WallClock;
 import io.helenus.engine.util.tracing.Trace;
 import io.helenus.gossip.Endpoint;
@@ -343,7 +344,10 @@ public final class ReplicaClient {
     }
 
     private ResponseHandler sampled(ReplicaNode to, ByteBuffer write, ResponseHandler handler) {
-        return slow.sampled(to, RequestKind.ofWrite(WritePayload.isForced(write)), handler);
+        Durability durability = WritePayload.durability(write);
+        return durability == Durability.LOGGED // its response may be delayed on purpose
+                ? handler
+                : slow.sampled(to, RequestKind.ofWrite(durability == Durability.DURABLE), handler);
     }
 
     /// Sends a write to the replicas of a remote data centre through one of them, the forwarder. The others get it
@@ -541,6 +545,7 @@ public final class ReplicaClient {
             long begunMillis,
             int graceSeconds,
             HintSink.@Nullable Kept kept) {
-        return missed.keep(node.member().hostId(), payload, begunMillis, graceSeconds, kept);
+        byte[] hint = WritePayload.asHint(payload);
+        return missed.keep(node.member().hostId(), hint, begunMillis, graceSeconds, kept);
     }
 }

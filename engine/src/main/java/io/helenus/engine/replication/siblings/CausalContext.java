@@ -69,6 +69,10 @@ public final class CausalContext {
             added.add(new Interval(dot.actor(), dot.previous(), dot.counter(), LIVE));
         }
 
+        public void addAll(CausalContext context) {
+            added.addAll(context.intervals);
+        }
+
         /// Adds the range tombstone that begins at a bound, unless the timestamp is [RowCursor#NO_DELETION].
         ///
         /// @param at where the row prefix ends in the bound

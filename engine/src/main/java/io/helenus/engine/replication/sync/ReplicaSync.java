@@ -17,6 +17,7 @@ import io.helenus.engine.replication.request.ReplicaClient;
 import io.helenus.engine.replication.sync.ReplicaSyncException.Reason;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.storage.StorageEngine;
+import io.helenus.engine.storage.write.Durability;
 import io.helenus.gossip.ring.TokenRange;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowCursor;
@@ -372,7 +373,10 @@ public final class ReplicaSync {
                         table,
                         missing,
                         origin,
-                        node -> !barrier.isSupportedBy(node),
+                        node ->
+                                barrier.isSupportedBy(node)
+                                        ? Durability.CONFIGURED
+                                        : Durability.DURABLE,
                         wakeup);
         round.late(ageMicros);
         while (!round.hasFailed() && round.beginStep()) {

@@ -4,7 +4,6 @@ import io.helenus.engine.error.CqlException;
 import io.helenus.engine.replication.forward.StatementId;
 import io.helenus.engine.replication.paxos.MutationList;
 import io.helenus.engine.replication.paxos.PaxosKey;
-import io.helenus.engine.replication.replica.ReplicaWriter;
 import io.helenus.engine.replication.transaction.SerialStatement.Deferred;
 import io.helenus.engine.replication.transaction.SerialStatement.Done;
 import io.helenus.engine.replication.transaction.SerialStatement.Failed;
@@ -167,7 +166,7 @@ final class GroupEvaluation {
         }
         changes.mark(batch, snapshot, writes.size(), transaction::warn);
         List<PaxosKey> keys = TransactionPlan.keysOf(statement, batch);
-        size += ReplicaWriter.bytes(batch.writes());
+        size += batch.writes().bytes();
         if (exceedsGroup(size)) {
             return defer(statement, size);
         }

@@ -17,6 +17,7 @@ import io.helenus.engine.replication.transaction.TransactionStatistics.Event;
 import io.helenus.engine.schema.TableTrait;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.mutation.WriteCallback;
+import io.helenus.engine.storage.write.Durability;
 import io.helenus.engine.util.background.BackgroundTask;
 import io.helenus.engine.util.background.Next;
 import io.helenus.sstable.file.CorruptSSTableException;
@@ -394,7 +395,7 @@ final class RecoverySweep {
     }
 
     private void writeLocally(ByteWriter mutation) {
-        ByteWriter payload = WritePayload.begin(false);
+        ByteWriter payload = WritePayload.begin(Durability.CONFIGURED);
         WritePayload.add(payload, PaxosStateRow.table(), mutation.array(), 0, mutation.length());
         services.calls()
                 .writeHere(

@@ -31,6 +31,9 @@ public final class BaseRow {
     /// The suffix of the first stored element that was not read; null if there is none.
     byte @Nullable [] nextElement;
 
+    /// The entries that several writes have brought to this row, before they were merged. Empty if there was only one.
+    List<byte[]> writtenEntries = List.of();
+
     /// Of a range that the row is in.
     public Deletion deletion = Deletion.NONE;
 
@@ -63,21 +66,25 @@ public final class BaseRow {
 
     /// The oldest timestamp in the row's entry and elements; [Long#MAX_VALUE] if it has neither.
     long oldestTimestamp(RowView row, ElementView element) {
-        long oldest = Long.MAX_VALUE;
-        byte[] known = entry;
-        if (known != null) {
-            row.wrap(known, 0, known.length);
-            oldest = row.hasLiveness() ? row.timestamp() : oldest;
-            oldest = row.hasDeletion() ? Math.min(oldest, row.deletionTimestamp()) : oldest;
-            while (row.nextCell()) {
-                oldest = Math.min(oldest, row.cell().timestamp());
-            }
+        long oldest = entry == null ? Long.MAX_VALUE : oldestTimestamp(entry, row);
+        for (byte[] each : writtenEntries) {
+            oldest = Math.min(oldest, oldestTimestamp(each, row));
         }
         for (Element each : elements) {
             element.wrap(each.value(), 0, each.value().length);
             long timestamp =
                     element.isColumnDeletion() ? element.timestamp() : element.cell().timestamp();
             oldest = Math.min(oldest, timestamp);
+        }
+        return oldest;
+    }
+
+    private static long oldestTimestamp(byte[] entry, RowView row) {
+        row.wrap(entry, 0, entry.length);
+        long oldest = row.hasLiveness() ? row.timestamp() : Long.MAX_VALUE;
+        oldest = row.hasDeletion() ? Math.min(oldest, row.deletionTimestamp()) : oldest;
+        while (row.nextCell()) {
+            oldest = Math.min(oldest, row.cell().timestamp());
         }
         return oldest;
     }
@@ -114,6 +121,17 @@ public final class BaseRow {
             }
         }
         return deleted;
+    }
+
+    /// Like [#add], for the entry of a write.
+    void addWritten(byte[] more, RowReconciler reconciler) {
+        byte[] first = entry;
+        if (first != null) {
+            writtenEntries =
+                    writtenEntries.isEmpty() ? new ArrayList<>(List.of(first)) : writtenEntries;
+            writtenEntries.add(more);
+        }
+        add(more, reconciler);
     }
 
     /// Takes a row entry in addition to what there is.

@@ -93,7 +93,7 @@ public final class PartitionChange {
             value = remains == Remains.ALL ? value : rest.toArray();
         }
         if (ElementView.kind(value, 0) == RowCursor.Kind.ROW) {
-            row(copy(array, at, length)).add(value, reconciler);
+            row(copy(array, at, length)).addWritten(value, reconciler);
             return;
         }
         int suffix = element.wrap(value, 0, value.length).suffixLength();

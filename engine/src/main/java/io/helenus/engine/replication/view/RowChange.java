@@ -5,8 +5,10 @@ import io.helenus.sstable.model.RowReconciler;
 import io.helenus.sstable.model.RowView;
 import io.helenus.sstable.model.RowWriter;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +49,23 @@ record RowChange(
         ByteWriter out = new ByteWriter(32);
         new RowWriter().beginAs(out, entry, row, false, false).end();
         return out.toArray();
+    }
+
+    /// The single writes that were merged into this one, each as if it arrived after all of them.
+    List<RowChange> replayed(RowReconciler reconciler) {
+        if (change.writtenEntries.isEmpty()) {
+            return List.of();
+        }
+        BaseRow result = new BaseRow(change.position);
+        result.entry = after;
+        result.deletion = deletion;
+        List<RowChange> all = new ArrayList<>(change.writtenEntries.size());
+        for (byte[] entry : change.writtenEntries) {
+            BaseRow single = new BaseRow(change.position);
+            single.entry = entry;
+            all.add(of(result, single, reconciler));
+        }
+        return all;
     }
 
     /// The entry that has the row's clustering values as they were written, even if a range deletion removes it.

@@ -222,6 +222,7 @@ final class ViewChanges implements AttachedViews.Changes {
             List<ViewRows> views,
             ViewWrites out) {
         boolean isSkipped = skipsRedundantRows && write.isRedundant(elements);
+        List<RowChange> merged = write.replayed(reconciler);
         while (nextView < views.size() && hasRoom(out)) {
             ViewRows view = views.get(nextView);
             if (move != null) {
@@ -231,7 +232,11 @@ final class ViewChanges implements AttachedViews.Changes {
             } else {
                 move = view.change(write, nowSeconds, out);
             }
-            nextView += move == null ? 1 : 0;
+            if (move == null) {
+                // Another base replica may have applied a key that the merge has superseded.
+                merged.forEach(each -> view.removeSuperseded(each, nowSeconds, out));
+                nextView++;
+            }
         }
         if (nextView == views.size()) {
             nextView = 0;

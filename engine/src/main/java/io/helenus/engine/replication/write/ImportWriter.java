@@ -9,6 +9,7 @@ import io.helenus.engine.replication.replica.WriteOrigin;
 import io.helenus.engine.replication.request.ReplicaClient;
 import io.helenus.engine.replication.request.WriteType;
 import io.helenus.engine.storage.mutation.WriteCallback;
+import io.helenus.engine.storage.write.Durability;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,7 +40,7 @@ public final class ImportWriter {
         for (ByteWriter mutation : mutations) {
             ReplicaSet replicas =
                     isHereOnly ? ReplicaSet.NONE : WriteGroup.replicas(table, mutation);
-            WriteGroup.in(groups, table, replicas, false).add(table, mutation);
+            WriteGroup.in(groups, table, replicas, Durability.CONFIGURED).add(table, mutation);
         }
         int factor = table.replicas().required(ConsistencyLevel.ALL);
         return CompletableFuture.allOf(

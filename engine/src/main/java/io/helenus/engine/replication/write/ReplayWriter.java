@@ -17,6 +17,7 @@ import io.helenus.engine.storage.changefeed.ChangeMark;
 import io.helenus.engine.storage.lookup.Lookup;
 import io.helenus.engine.storage.mutation.MutationReader;
 import io.helenus.engine.storage.mutation.WriteCallback;
+import io.helenus.engine.storage.write.Durability;
 import io.helenus.engine.util.clock.WallClock;
 import io.helenus.sstable.model.RowKeys;
 import java.nio.ByteBuffer;
@@ -147,7 +148,7 @@ public final class ReplayWriter {
 
     private void write(
             ByteBuffer payload, long begunMicros, boolean storesHints, Consumer<Outcome> end) {
-        Parts parts = new Parts(WritePayload.isForced(payload), begunMicros);
+        Parts parts = new Parts(WritePayload.durability(payload), begunMicros);
         WritePayload.forEach(payload, parts);
         if (parts.hasUnopenedTable) {
             end.accept(Outcome.NOT_YET);
@@ -184,21 +185,21 @@ public final class ReplayWriter {
         }
         Callbacks.whenComplete(
                 calls.forceKept(begunNanos),
-                (isForced, failure) ->
+                (isSynced, failure) ->
                         end.accept(
-                                failure == null && isForced ? Outcome.WRITTEN : Outcome.NOT_YET));
+                                failure == null && isSynced ? Outcome.WRITTEN : Outcome.NOT_YET));
     }
 
     /// Puts together what has the same replicas.
     private final class Parts implements WritePayload.Visitor {
         final List<WriteGroup> groups = new ArrayList<>();
         boolean hasUnopenedTable;
-        private final boolean isForced;
+        private final Durability durability;
         private final long begunMicros;
         private @Nullable WriteGroup last; // null if the Paxos state that follows is dropped
 
-        Parts(boolean isForced, long begunMicros) {
-            this.isForced = isForced;
+        Parts(Durability durability, long begunMicros) {
+            this.durability = durability;
             this.begunMicros = begunMicros;
         }
 
@@ -220,7 +221,7 @@ public final class ReplayWriter {
             }
             ReplicaSet replicas = replicas(table, array, offset, length);
             if (replicas.writes() > 0 || table.replicas().areHereOnly()) { // else nobody wants it
-                WriteGroup group = WriteGroup.in(groups, table, replicas, isForced);
+                WriteGroup group = WriteGroup.in(groups, table, replicas, durability);
                 group.add(table, array, offset, length);
                 // The group has the replicas of all regions, and a commit marker belongs to one.
                 last = table.scope() == DecisionScope.CLUSTER ? group : null;

@@ -108,6 +108,9 @@ public final class ReplicatedWrites {
 
         @Override
         public void acknowledgedBy(ReplicaNode replica) {
+            if (replica.isSelf()) {
+                end.endTurn(); // the next holder reads only this node's copy
+            }
             end.acknowledgedBy(replica);
         }
 

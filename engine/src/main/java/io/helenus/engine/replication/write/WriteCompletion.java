@@ -29,7 +29,7 @@ public abstract class WriteCompletion implements WriteCallback {
         return this;
     }
 
-    /// @param held that ends with the write
+    /// @param held ends when the write is visible on this node, or has failed
     public WriteCompletion in(Turn held) {
         turn = held;
         return this;
@@ -53,7 +53,7 @@ public abstract class WriteCompletion implements WriteCallback {
         return false;
     }
 
-    private void endTurn() {
+    final void endTurn() {
         if (turn != null) {
             turn.end();
         }

@@ -8,6 +8,7 @@ import io.helenus.engine.replication.replica.protocol.WritePayload;
 import io.helenus.engine.replication.request.ReplicaClient;
 import io.helenus.engine.replication.request.WriteType;
 import io.helenus.engine.storage.mutation.MutationReader;
+import io.helenus.engine.storage.write.Durability;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowKeys;
 import java.util.ArrayList;
@@ -22,36 +23,37 @@ public final class WriteGroup {
     private int graceSeconds = Integer.MAX_VALUE;
 
     WriteGroup(KeyspaceReplicas keyspace, ReplicaSet replicas) {
-        this(keyspace, replicas, false);
+        this(keyspace, replicas, Durability.CONFIGURED);
     }
 
-    private WriteGroup(KeyspaceReplicas keyspace, ReplicaSet replicas, boolean isForced) {
+    private WriteGroup(KeyspaceReplicas keyspace, ReplicaSet replicas, Durability durability) {
         this.keyspace = keyspace;
         this.replicas = replicas;
-        payload = WritePayload.begin(isForced, 0);
+        payload = WritePayload.begin(durability, 0);
     }
 
     public static List<WriteGroup> of(MutationBatch batch) {
         List<WriteGroup> groups = new ArrayList<>();
         for (int i = 0; i < batch.count(); i++) {
             ReplicatedTable table = batch.table(i);
-            in(groups, table, replicas(table, batch.mutation(i)), false)
+            in(groups, table, replicas(table, batch.mutation(i)), Durability.CONFIGURED)
                     .add(table, batch.mutation(i));
         }
         return groups;
     }
 
     /// The one for some replicas, which is a new one if there was none.
-    ///
-    /// @param isForced whether it is to be forced with the commit log before it is seen
     static WriteGroup in(
-            List<WriteGroup> groups, ReplicatedTable table, ReplicaSet replicas, boolean isForced) {
+            List<WriteGroup> groups,
+            ReplicatedTable table,
+            ReplicaSet replicas,
+            Durability durability) {
         for (WriteGroup group : groups) {
             if (group.replicas == replicas) {
                 return group;
             }
         }
-        WriteGroup made = new WriteGroup(table.replicas(), replicas, isForced);
+        WriteGroup made = new WriteGroup(table.replicas(), replicas, durability);
         groups.add(made);
         return made;
     }
@@ -68,7 +70,7 @@ public final class WriteGroup {
     void add(ReplicatedTable table, byte[] mutation, int offset, int length) {
         if (payload.length()
                 == 1) { // most groups have one mutation, which is then copied only once
-            payload = WritePayload.begin(WritePayload.isForced(payload.array()), length);
+            payload = WritePayload.begin(WritePayload.durability(payload.array()), length);
         }
         WritePayload.add(payload, table.id(), mutation, offset, length);
         table.placeChange(payload.array(), payload.length() - length, length, replicas);

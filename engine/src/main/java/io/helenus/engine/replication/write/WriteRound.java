@@ -17,6 +17,7 @@ import io.helenus.engine.replication.replica.protocol.WritePayload;
 import io.helenus.engine.replication.request.ReplicaClient;
 import io.helenus.engine.replication.request.WriteType;
 import io.helenus.engine.storage.mutation.WriteCallback;
+import io.helenus.engine.storage.write.Durability;
 import io.helenus.engine.storage.write.StorageFullException;
 import io.helenus.engine.storage.write.WritesRefusedException;
 import io.helenus.gossip.Endpoint;
@@ -533,7 +534,7 @@ public final class WriteRound implements ResponseHandler {
     /// All hints of the write share one array, which the hint queue then counts once.
     private synchronized byte[] syncedPayload() {
         if (syncedPayload == null) {
-            syncedPayload = WritePayload.withFsync(payload);
+            syncedPayload = WritePayload.with(Durability.DURABLE, payload);
         }
         return syncedPayload;
     }
@@ -541,10 +542,8 @@ public final class WriteRound implements ResponseHandler {
     /// The local replica gets a hint if it was only slow or short of space. A counter shard that the leader lacks must not
     /// appear later: the next increment counts on from the shard before it.
     private boolean needsHint(ReplicaNode node, @Nullable RuntimeException failure) {
-        if (!node.isSelf()) {
-            return true;
-        }
-        return (failure == null || isRefusal(failure)) && type != WriteType.COUNTER;
+        return !node.isSelf()
+                || (failure == null || isRefusal(failure)) && type != WriteType.COUNTER;
     }
 
     /// Whether the local replica has written nothing because it takes no writes at present.

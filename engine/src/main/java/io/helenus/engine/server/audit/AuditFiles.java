@@ -1,5 +1,6 @@
 package io.helenus.engine.server.audit;
 
+import io.helenus.commitlog.files.DirectorySync;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -50,7 +51,8 @@ final class AuditFiles implements AutoCloseable {
         this.directory = directory;
         current = directory.resolve(CURRENT);
         if (!isFromEarlierRelease(directory) && !Files.exists(directory.resolve(SIZED_BY_VOLUME))) {
-            Files.createFile(Files.createDirectories(directory).resolve(SIZED_BY_VOLUME));
+            DirectorySync.createDirectories(directory);
+            Files.createFile(directory.resolve(SIZED_BY_VOLUME));
         }
         var _ = channel();
     }
@@ -113,7 +115,7 @@ final class AuditFiles implements AutoCloseable {
     private FileChannel channel() throws IOException {
         FileChannel file = channel;
         if (file == null) {
-            Files.createDirectories(directory);
+            DirectorySync.createDirectories(directory);
             file =
                     FileChannel.open(
                             current,

@@ -1,5 +1,6 @@
 package io.helenus.engine.server.authentication;
 
+import io.helenus.commitlog.files.DirectorySync;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -84,11 +85,7 @@ final class PasswordFile {
     }
 
     void syncDirectory() throws IOException {
-        if (isPosix()) {
-            try (FileChannel folder = FileChannel.open(directory, StandardOpenOption.READ)) {
-                folder.force(true);
-            }
-        }
+        DirectorySync.sync(directory);
     }
 
     private FileAttribute<?>[] ownerOnly() {

@@ -7,7 +7,6 @@ import io.helenus.engine.server.transport.protocol.Protocol;
 import io.helenus.engine.server.transport.protocol.Segments;
 import io.helenus.sstable.model.ByteWriter;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufAllocator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -15,13 +14,16 @@ import org.jspecify.annotations.Nullable;
 /// and hands each envelope, whole and in place, to the dispatcher.
 ///
 /// What one read brought is copied once, in bulk, to the loop's array and taken from there. Only what
-/// is not whole yet is kept, in a pooled heap buffer that grows as bytes arrive, never by what a
-/// length claims; with nothing pending a connection keeps no buffer. Belongs to the connection's loop.
+/// is not whole yet is kept, in a pooled heap buffer that grows as bytes arrive, never by a
+/// length alone; with nothing pending a connection keeps no buffer. Belongs to the connection's loop.
 final class Inbound {
     /// Up to this many bytes held are not counted against the node's budget.
     private static final int SMALL_BYTES = 64 << 10;
 
     private static final int FIRST_BYTES = 256;
+
+    /// A buffer is at most so many times as large as what has arrived, so that a length alone allocates nothing.
+    private static final int GROWTH_MAX = 8;
 
     /// So long a client may send nothing of a large request while others wait for its room.
     private static final long REST_MILLIS_MAX = 5000;
@@ -35,6 +37,9 @@ final class Inbound {
 
     /// Bytes of the stream that are not whole yet, or that came while reading is stopped.
     private @Nullable ByteBuf pending;
+
+    /// The length of the envelope or segment that [#pending] begins with; 0 if it is whole, or its header is not.
+    private long unitBytes;
 
     /// v5: envelopes of a segment that is already checked, left when reading stopped within it.
     private @Nullable ByteBuf stash;
@@ -72,21 +77,38 @@ final class Inbound {
 
     /// Takes all of `in`; its owner releases it.
     void read(ByteBuf in) {
-        ByteBufAllocator allocator = client.allocator();
-        int length = in.readableBytes();
-        receivedBytes += length;
-        if (pending != null || stash != null || client.stopped()) {
-            pending = append(pending, in, allocator);
-            takePending();
-        } else {
-            byte[] array = loop.input(length);
-            in.readBytes(array, 0, length);
-            int used = take(array, 0, length);
-            if (used < length && !client.closed()) {
-                pending = append(null, array, used, length - used, allocator);
+        receivedBytes += in.readableBytes();
+        boolean followsLarge = false;
+        while (in.isReadable() && !client.closed()) {
+            int length = in.readableBytes();
+            if (pending == null && stash == null && !client.stopped()) {
+                // The next unit is probably large too, and should go to its own buffer at once.
+                takeNew(in, followsLarge ? Math.min(length, FIRST_BYTES) : length);
+                followsLarge = false;
+            } else {
+                long missing = unitBytes - (pending == null ? 0 : pending.readableBytes());
+                int part = missing > 0 ? (int) Math.min(length, missing) : length;
+                followsLarge = unitBytes > SMALL_BYTES;
+                pending = grow(pending, part, pendingBytesKnown()).writeBytes(in, part);
+                takePending();
             }
         }
         settle();
+    }
+
+    private void takeNew(ByteBuf in, int length) {
+        byte[] array = loop.input(length);
+        in.readBytes(array, 0, length);
+        int used = take(array, 0, length);
+        if (used < length && !client.closed()) {
+            int rest = length - used;
+            pending = grow(null, rest, pendingBytesKnown()).writeBytes(array, used, rest);
+        }
+    }
+
+    /// The length that [#pending] may prepare for. A segment is small, and a large envelope must be in the budget.
+    private long pendingBytesKnown() {
+        return client.framed() || unitBytes <= SMALL_BYTES ? unitBytes : expectedBytes;
     }
 
     /// Goes on with what came while reading was stopped.
@@ -142,6 +164,7 @@ final class Inbound {
     private int take(byte[] array, int from, int to) {
         int at = from;
         int prefetchedTo = from;
+        unitBytes = 0;
         loop.busy = true;
         try {
             while (at < to && !client.stopped()) {
@@ -208,6 +231,7 @@ final class Inbound {
         }
         if (to - at < total) {
             if (isLetIn(array, at, total)) {
+                unitBytes = total;
                 return 0;
             }
             skipping = length;
@@ -240,6 +264,7 @@ final class Inbound {
         int payload = Segments.payloadBytes(header);
         int total = headerBytes + payload + Segments.TRAILER_BYTES;
         if (to - at < total) {
+            unitBytes = total;
             return 0;
         }
         int payloadAt = at + headerBytes;
@@ -278,7 +303,7 @@ final class Inbound {
         }
         int used = takeEnvelopes(array, at, at + length);
         if (used < length && !client.closed()) { // reading stopped
-            stash = append(stash, array, at + used, length - used, client.allocator());
+            stash = grow(stash, length - used, 0).writeBytes(array, at + used, length - used);
         }
     }
 
@@ -316,7 +341,7 @@ final class Inbound {
         }
         largeMissing -= length;
         if (!largeRefused) {
-            large = append(large, array, at, length, client.allocator());
+            large = grow(large, length, expectedBytes).writeBytes(array, at, length);
         }
         ByteBuf whole = large;
         if (largeMissing == 0 && whole != null) {
@@ -446,31 +471,21 @@ final class Inbound {
         return buffer == null || buffer.readableBytes() <= SMALL_BYTES ? 0 : buffer.readableBytes();
     }
 
-    private ByteBuf append(@Nullable ByteBuf to, ByteBuf from, ByteBufAllocator allocator) {
-        ByteBuf buffer = grow(to, from.readableBytes(), allocator);
-        buffer.writeBytes(from);
-        return buffer;
-    }
-
-    private ByteBuf append(
-            @Nullable ByteBuf to, byte[] from, int at, int length, ByteBufAllocator allocator) {
-        ByteBuf buffer = grow(to, length, allocator);
-        buffer.writeBytes(from, at, length);
-        return buffer;
-    }
-
-    /// Doubles what has arrived, at most, and ends at the length of a large request.
-    private ByteBuf grow(@Nullable ByteBuf to, int bytes, ByteBufAllocator allocator) {
-        if (to == null) {
-            return allocator.heapBuffer(Math.max(bytes, FIRST_BYTES));
+    /// Makes space for more bytes. Up to a known length it grows in few steps, because each one copies; otherwise it
+    /// doubles.
+    ///
+    /// @param total the length of what is arriving; 0 if it is unknown or not admitted
+    private ByteBuf grow(@Nullable ByteBuf to, int bytes, long total) {
+        if (to != null && to.writableBytes() >= bytes) {
+            return to;
         }
-        if (to.writableBytes() < bytes) {
-            int needed = Math.addExact(to.writerIndex(), bytes);
-            long doubled = 2L * to.capacity();
-            long wanted = needed <= expectedBytes ? Math.min(doubled, expectedBytes) : doubled;
-            to.capacity((int) Math.min(Math.max(needed, wanted), to.maxCapacity()));
-        }
-        return to;
+        int needed = Math.addExact(to == null ? 0 : to.writerIndex(), bytes);
+        long wanted =
+                needed <= total
+                        ? Math.min(total, (long) GROWTH_MAX * needed)
+                        : to == null ? FIRST_BYTES : 2L * to.capacity();
+        int capacity = Math.clamp(wanted, needed, Integer.MAX_VALUE);
+        return to == null ? client.allocator().heapBuffer(capacity) : to.capacity(capacity);
     }
 
     /// Lets go of everything; idempotent.

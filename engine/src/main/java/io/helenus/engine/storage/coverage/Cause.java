@@ -7,10 +7,15 @@ public enum Cause {
     DISCARDED("the rows of a discarded SSTable have not been streamed from other replicas yet"),
     MISSED_RESTORE("this node has missed a restore, and has not streamed its rows yet"),
     RECEIVING("this node is receiving SSTables"),
-    UNCONFIRMED("this node is checking whether its data directory was rolled back"),
+    UNCONFIRMED("this node is checking whether it has lost acknowledged writes"),
     ROLLED_BACK("this node is catching up after a rollback"),
     /// As [#ROLLED_BACK], while a second replica is down or rolled back.
-    ROLLED_BACK_DEGRADED("this node is catching up after a rollback, and lacks a source");
+    ROLLED_BACK_DEGRADED("this node is catching up after a rollback, and lacks a source"),
+    /// The node has crashed with acknowledged writes that were not on disk. Its Paxos state is intact.
+    LOST_WRITES("this node is catching up after the loss of unsynced writes"),
+    /// As [#LOST_WRITES], while a second replica is down.
+    LOST_WRITES_DEGRADED(
+            "this node is catching up after the loss of unsynced writes, and lacks a source");
 
     private final String text;
 

@@ -57,6 +57,14 @@ public enum Purpose {
                         case LOCAL_READ, STREAM, STREAM_REMAINS -> true;
                         case REPAIR, SKIP_REPAIR, FINISH_CLEANUP -> true;
                     };
+            case LOST_WRITES, LOST_WRITES_DEGRADED ->
+                    switch (this) {
+                        case QUORUM_SOURCE -> false;
+                        case CHANGE_FEED, BACKUP, ARCHIVE_BASE ->
+                                cause == Cause.LOST_WRITES_DEGRADED;
+                        case LOCAL_READ, REPLICA_READ, PAXOS, STREAM, STREAM_REMAINS -> true;
+                        case REPAIR, SKIP_REPAIR, PURGE, FINISH_CLEANUP -> true;
+                    };
         };
     }
 }

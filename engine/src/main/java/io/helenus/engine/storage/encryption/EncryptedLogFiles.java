@@ -11,7 +11,7 @@ import javax.crypto.SecretKey;
 import org.jspecify.annotations.Nullable;
 
 /// Supplies the commit log with segment keys. The log encrypts its records itself, because it writes them through
-/// a memory mapping. Any thread.
+/// a log buffer or a memory mapping. Any thread.
 record EncryptedLogFiles(LogFiles files, Keyring keyring, RandomGenerator random)
         implements LogFiles, SegmentKeys {
     @Override
@@ -47,6 +47,11 @@ record EncryptedLogFiles(LogFiles files, Keyring keyring, RandomGenerator random
     @Override
     public LogFile openForWrite(Path path) throws IOException {
         return files.openForWrite(path);
+    }
+
+    @Override
+    public LogFile openForDirectWrite(Path path) throws IOException {
+        return files.openForDirectWrite(path);
     }
 
     @Override

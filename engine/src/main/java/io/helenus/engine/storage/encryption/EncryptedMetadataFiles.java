@@ -83,6 +83,11 @@ final class EncryptedMetadataFiles implements MetadataFiles {
     }
 
     @Override
+    public synchronized void resync(String name) throws IOException {
+        files.resync(name);
+    }
+
+    @Override
     public synchronized void rename(String from, String to) throws IOException {
         files.rename(from, to);
         forget(to);

@@ -30,6 +30,11 @@ public abstract class ForwardingFiles implements StorageFiles {
     }
 
     @Override
+    public void resync(Path path) throws IOException {
+        files.resync(path);
+    }
+
+    @Override
     public List<Path> list(Path directory) throws IOException {
         return files.list(directory);
     }

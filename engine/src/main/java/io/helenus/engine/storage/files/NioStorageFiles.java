@@ -1,11 +1,13 @@
 package io.helenus.engine.storage.files;
 
 import io.helenus.commitlog.files.DirectorySync;
+import io.helenus.commitlog.files.NioLogFiles;
+import io.helenus.commitlog.files.UnsyncedRange;
 import io.helenus.sstable.file.BlockFile;
 import io.helenus.sstable.file.ChannelFiles;
 import io.helenus.sstable.os.GradualDeletion;
 import java.io.IOException;
-import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -32,6 +34,18 @@ public final class NioStorageFiles implements StorageFiles {
     @Override
     public BlockFile openToAppend(Path path) throws IOException {
         return channels.openToAppend(path);
+    }
+
+    @Override
+    public void resync(Path path) throws IOException {
+        FileTime modified = Files.getLastModifiedTime(path);
+        new UnsyncedRange(path, 0, Files.size(path)).makeDurable(new NioLogFiles());
+        try {
+            // Startup compares a manifest's time with those of the files beside it.
+            Files.setAttribute(path, "lastModifiedTime", modified);
+        } catch (FileSystemException _) {
+            // Only the file's owner may set it.
+        }
     }
 
     @Override
@@ -112,23 +126,7 @@ public final class NioStorageFiles implements StorageFiles {
 
     @Override
     public void createDirectories(Path directory) throws IOException {
-        if (Files.isDirectory(directory)) {
-            return;
-        }
-        Path parent = directory.toAbsolutePath().getParent();
-        if (parent != null) {
-            createDirectories(parent);
-        }
-        try {
-            Files.createDirectory(directory);
-        } catch (FileAlreadyExistsException e) {
-            if (!Files.isDirectory(directory)) {
-                throw e;
-            }
-        }
-        if (parent != null) {
-            forceDirectory(parent);
-        }
+        DirectorySync.createDirectories(directory);
     }
 
     @Override

@@ -18,6 +18,10 @@ public interface StorageFiles extends SSTableFiles {
     /// Opens an existing file; what is written goes to its end. It can be read, too.
     BlockFile openToAppend(Path path) throws IOException;
 
+    /// Makes durable what can be read of a file that an earlier process has appended to, by writing the stored bytes again
+    /// in place. An fsync alone is not enough: after a failed one, Linux keeps the pages readable but never writes them.
+    void resync(Path path) throws IOException;
+
     /// Files and directories in a directory, sorted by name; none if there is no such directory.
     List<Path> list(Path directory) throws IOException;
 

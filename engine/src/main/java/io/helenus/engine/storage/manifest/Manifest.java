@@ -112,12 +112,18 @@ public final class Manifest implements AutoCloseable {
         }
     }
 
-    /// A killed process may not have fsynced its last edit, and recovery deletes SSTables and commit log segments by it.
+    /// The last process may have been killed before it fsynced its last edit, or that fsync may have failed. Recovery deletes
+    /// SSTables and commit log segments by that edit.
     private void sync() throws IOException {
+        if (number > 1) {
+            files.resync(path);
+            return;
+        }
+        // A first edit is fsynced before its file gets the name, unless an operator has copied it.
         try (BlockFile file = files.openToAppend(path)) {
             file.force();
         }
-        if (number == 1 && (state.replayPosition != 0 || !state.files.isEmpty())) {
+        if (state.replayPosition != 0 || !state.files.isEmpty()) {
             files.forceDirectory(directory); // that edit was a rewrite
         }
     }

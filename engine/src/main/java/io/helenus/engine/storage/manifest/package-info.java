@@ -55,6 +55,9 @@
 /// them, so the announced SSTables of a torn manifest go to `lost+found` instead of being deleted, and the table's repair
 /// verifications lapse.
 ///
+/// **Failed fsyncs.** An edit whose fsync has failed may stay readable until the machine restarts, without being on disk.
+/// Startup therefore writes a manifest with appended edits again, in place, before it deletes anything by it.
+///
 /// **The seal.** From feature level 9, new rows are appended if the first edit has 16 KiB or more. The file `manifest-seal` is
 /// then replaced: magic `HMSL`, and as u32 version 1, the crc of the first edit, the number of the appended edit, and a CRC32C of the
 /// fields before. A manifest with that first edit and fewer edits is corrupt. A rewrite deletes the seal.

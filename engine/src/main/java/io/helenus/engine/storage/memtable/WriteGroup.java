@@ -83,7 +83,9 @@ public final class WriteGroup {
     }
 
     private void tellIfDrained() {
-        if (ThreadStripes.sum(inside) == 0) {
+        long writes = ThreadStripes.sum(inside);
+        assert writes >= 0 : "each write leaves its group once";
+        if (writes == 0) {
             runOnce(whenDrained);
             runOnce(whenRetired);
         }

@@ -13,6 +13,19 @@ public interface MetadataFiles {
     /// Opens for writing, creates if it is not there.
     MetadataFile open(String name) throws IOException;
 
+    /// As [io.helenus.engine.storage.files.StorageFiles#resync].
+    default void resync(String name) throws IOException {
+        ByteBuffer stored = ByteBuffer.wrap(read(name));
+        try (MetadataFile file = open(name)) {
+            try {
+                file.write(stored, 0);
+            } catch (IOException _) {
+                // On a full copy-on-write volume, the fsync has to do.
+            }
+            file.force();
+        }
+    }
+
     /// Gives the file a new name, atomically, in the place of what had it.
     void rename(String from, String to) throws IOException;
 

@@ -53,6 +53,9 @@ public final class MetadataLog implements Closeable {
         byte[] bytes = files.read(NAME);
         RecordFormat format = RecordFormat.of(MAGIC, VERSION, bytes, files.describe(NAME));
         files.delete(TEMPORARY_NAME); // of a process that ended while it wrote the log anew
+        // The last process may have left records or renames that are readable but not durable.
+        files.resync(NAME);
+        files.forceDirectory();
         MetadataLog log = new MetadataLog(files, random, format, files.open(NAME));
         try {
             log.readRecords(bytes);
@@ -88,6 +91,11 @@ public final class MetadataLog implements Closeable {
             lastAt = at;
             at += RecordFormat.RECORD_HEADER_BYTES + body.length;
             sealed = format.isSealed(bytes, lastAt, at);
+            if (!sealed && format.isSealOvertaken(bytes, lastAt, at)) {
+                file.write(format.seal(lastAt, at), at);
+                file.force(); // before the next record gets its seal
+                sealed = true;
+            }
             at += sealed ? RecordFormat.SEAL_BYTES : 0;
         }
         end = at;

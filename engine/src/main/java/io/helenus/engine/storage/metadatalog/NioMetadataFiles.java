@@ -18,7 +18,8 @@ public final class NioMetadataFiles implements MetadataFiles {
 
     /// Creates the directory if it is not there.
     public NioMetadataFiles(Path directory) throws IOException {
-        this.directory = Files.createDirectories(directory);
+        DirectorySync.createDirectories(directory);
+        this.directory = directory;
     }
 
     @Override

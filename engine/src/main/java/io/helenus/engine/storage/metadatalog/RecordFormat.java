@@ -11,6 +11,7 @@ final class RecordFormat {
     static final int HEADER_BYTES = 20;
     static final int RECORD_HEADER_BYTES = 12;
     static final int SEAL_BYTES = 4;
+    private static final int SECTOR_BYTES = 512;
     static final int BODY_BYTES_MAX = 256 << 20;
 
     private static final int VERSION_AT = 4;
@@ -120,6 +121,19 @@ final class RecordFormat {
     boolean isSealed(byte[] file, int at, int end) {
         return file.length - end >= SEAL_BYTES
                 && ByteBuffer.wrap(file).getInt(end) == sealCrc(at, end);
+    }
+
+    /// Whether a power loss during the last record's fsync has kept that record, but not the seal before it.
+    boolean isSealOvertaken(byte[] file, int at, int end) {
+        int next = end + SEAL_BYTES;
+        int unwritten =
+                Math.min(SEAL_BYTES, SECTOR_BYTES - end % SECTOR_BYTES); // which reads as zeros
+        if (body(file, next) == null || isFollowed(file, next)) {
+            return false;
+        }
+        return seal(at, end)
+                .put(0, new byte[unwritten])
+                .equals(ByteBuffer.wrap(file, end, SEAL_BYTES));
     }
 
     /// Whether what begins at `at`, whole or not, was sealed: or anything valid comes after.

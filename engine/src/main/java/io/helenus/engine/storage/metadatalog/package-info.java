@@ -45,7 +45,9 @@
 /// A record is written and fsynced, and then its *seal* is written, which becomes durable with the next record or on close.
 /// An incomplete last record without a valid seal is therefore a torn write that was never acknowledged, and is truncated.
 /// A bad record that has a seal, or is followed by valid data, is corruption: the node does not start, and the error names
-/// the file and offset.
+/// the file and offset. Only the seal before an unsealed last record may be missing, because one fsync covers both.
+///
+/// A record whose fsync has failed may stay readable without being on disk, so startup writes the file again, in place.
 ///
 /// The log is periodically rewritten as the identity and a snapshot: write a temporary file, fsync it, rename it, and fsync
 /// the directory.
@@ -64,7 +66,7 @@
 /// time, or a log before that epoch, creates the empty file `restored`, which an operator may create too. It is
 /// deleted when the node has rebuilt its votes.
 ///
-/// # `counter-shards`, `lineage`
+/// # `counter-shards`, `lineage`, `unsynced`
 ///
 /// See [io.helenus.engine.replication.counter] and [io.helenus.engine.cluster.lineage]. The `counter-shard` of earlier releases
 /// is deleted at startup.

@@ -1,5 +1,6 @@
 package io.helenus.engine.storage.mutation;
 
+import io.helenus.sstable.block.BlockFormat;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowKeys;
 
@@ -26,9 +27,15 @@ public final class MutationWriter {
     private static final byte[] PARTITION_START = {RowKeys.POSITION_PARTITION};
     private static final byte[] PARTITION_END = {RowKeys.BOUND_AFTER};
 
+    /// Reserved for the length of a row that is encoded in place. A row of 16 KiB to 2 MiB needs just so many, and
+    /// any other is moved.
+    private static final int ROW_LENGTH_BYTES = 3;
+
     private final ByteWriter out;
     private int operations;
     private int start;
+    private int entryAt;
+    private int rowAt;
 
     public MutationWriter() {
         this(new ByteWriter(512));
@@ -95,12 +102,36 @@ public final class MutationWriter {
         return entry(position.array(), 0, position.length(), value.array(), 0, value.length());
     }
 
-    /// Adds a row of which at least one cell is an addition to a counter
-    /// ([io.helenus.sstable.model.RowWriter#increment]). The mutation then has to go the way of such:
-    /// storage refuses it.
-    public MutationWriter increments(ByteWriter position, ByteWriter value) {
-        out.setByte(start, INCREMENTS);
-        return entry(position, value);
+    /// Begins a row that the caller encodes in place, which saves a copy of its values.
+    ///
+    /// @return the buffer to append the row to; [#endRow] or [#cancelRow] must follow
+    public ByteWriter beginRow(ByteWriter position) {
+        entryAt = out.length();
+        out.writeByte(ENTRY).writeVarint(position.length());
+        out.writeBytes(position.array(), 0, position.length());
+        rowAt = out.length() + ROW_LENGTH_BYTES;
+        return out.setLength(rowAt);
+    }
+
+    /// @param increments whether a cell is an addition to a counter ([io.helenus.sstable.model.RowWriter#increment]).
+    ///     Such a mutation must go to the counter's leader; storage refuses it
+    public void endRow(boolean increments) {
+        int length = out.length() - rowAt;
+        int lengthAt = rowAt - ROW_LENGTH_BYTES;
+        int valueAt = lengthAt + BlockFormat.varintBytes(length);
+        if (valueAt != rowAt) {
+            out.setLength(valueAt + length);
+            System.arraycopy(out.array(), rowAt, out.array(), valueAt, length);
+        }
+        out.setLength(lengthAt).writeVarint(length).setLength(valueAt + length);
+        if (increments) {
+            out.setByte(start, INCREMENTS);
+        }
+        operations++;
+    }
+
+    public void cancelRow() {
+        out.setLength(entryAt);
     }
 
     /// Deletes what lies between two bounds and is not newer. An empty interval is left out.

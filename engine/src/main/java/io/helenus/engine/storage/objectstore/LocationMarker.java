@@ -50,18 +50,13 @@ public record LocationMarker(StoreLocation.Directory location) {
     public String create(String id) throws ObjectStoreException {
         Path temporary = path().resolveSibling(NAME + "-" + id);
         try {
-            Path existing = MountPoints.nearestExisting(location.path());
-            Files.createDirectories(location.path());
+            DirectorySync.createDirectories(location.path());
             try (FileChannel file = FileChannel.open(temporary, CREATE_NEW, WRITE)) {
                 var _ = file.write(ByteBuffer.wrap((id + "\n").getBytes(StandardCharsets.UTF_8)));
                 file.force(true);
             }
             publish(temporary);
-            for (Path each = location.path();
-                    each != null && each.startsWith(existing);
-                    each = each.getParent()) {
-                DirectorySync.sync(each);
-            }
+            DirectorySync.sync(location.path());
         } catch (FileAlreadyExistsException e) {
             if (read() == null) {
                 throw failure("write", e);

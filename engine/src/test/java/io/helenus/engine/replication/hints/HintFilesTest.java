@@ -71,6 +71,22 @@ class HintFilesTest {
         return world.takenBy(ADA);
     }
 
+    @Test
+    void hintsWhoseFsyncFailedAreDurableOnceARestartHasFoundThem() throws IOException {
+        HintWorld world = new HintWorld(1);
+        Written written = new Written(world, new Random(1));
+        world.disk.failAtForce(0, false);
+        var synced = world.hints.forceAll(world.nowNanos()).toCompletableFuture();
+        world.pass(1, TimeUnit.SECONDS);
+        assertThat(synced).isCompletedWithValue(false);
+        assertThat(world.disk.heal()).isTrue();
+        world.restart();
+
+        world.disk.crashToForced();
+
+        assertThat(deliver(world)).containsExactlyInAnyOrderElementsOf(written.texts);
+    }
+
     @Property(tries = 200, seed = "1")
     void damageCostsTheHintsThatItHits(@ForAll long seed) throws IOException {
         Random random = new Random(seed);

@@ -55,11 +55,6 @@ class EncryptedCommitLogTest {
         }
 
         @Override
-        public void onArchiveFailure(Path segment, Exception failure) {
-            throw new AssertionError(failure);
-        }
-
-        @Override
         public void onOverCapacity(long totalBytes, List<TableId> oldestDirtyTables) {
             throw new AssertionError(totalBytes);
         }

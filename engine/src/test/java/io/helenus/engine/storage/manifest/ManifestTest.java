@@ -70,6 +70,28 @@ class ManifestTest {
         }
     }
 
+    /// Startup deletes a compaction's inputs by such an edit.
+    @Test
+    void anEditWhoseFsyncFailedIsDurableOnceARestartHasReadIt() throws IOException {
+        try (Manifest manifest = open()) {
+            manifest.append(new ManifestEdit().add(file(1)).add(file(2)).replayPosition(10));
+            disk.failAtForce(0, false);
+            assertThatThrownBy(() ->
+                            manifest.append(new ManifestEdit().remove(1).remove(2).add(file(3))))
+                    .hasMessageContaining("fails at force");
+        }
+        assertThat(disk.heal()).isTrue();
+        try (Manifest manifest = open()) {
+            assertThat(generations(manifest)).containsExactly(3L);
+        }
+
+        disk.crashToForced();
+
+        try (Manifest manifest = open()) {
+            assertThat(generations(manifest)).containsExactly(3L);
+        }
+    }
+
     @Test
     void theTruncationTimeIsReadWhileAnotherThreadHoldsTheManifest() throws Exception {
         try (Manifest manifest = open()) {

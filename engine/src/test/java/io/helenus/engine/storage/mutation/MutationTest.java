@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 class MutationTest {
@@ -45,6 +46,24 @@ class MutationTest {
     }
 
     @Test
+    void rowEncodedInPlaceEqualsOneThatIsCopied() {
+        ByteWriter position = new ByteWriter().writeByte(0x40).writeByte(1).writeByte(0x38);
+        MutationWriter copied = new MutationWriter().begin(1, 1, KEY, 0, 1);
+        MutationWriter inPlace = new MutationWriter().begin(1, 1, KEY, 0, 1);
+        for (int length : new int[] {1, 127, 128, 16_383, 16_384, (2 << 20) - 1, 2 << 20}) {
+            byte[] row = new byte[length];
+            new Random(length).nextBytes(row);
+            copied.entry(position, new ByteWriter().writeBytes(row));
+            inPlace.beginRow(position).writeBytes(row);
+            inPlace.endRow(false);
+            inPlace.beginRow(position).writeByte(7);
+            inPlace.cancelRow();
+        }
+        assertThat(Arrays.mismatch(inPlace.finish().toArray(), copied.finish().toArray()))
+                .isEqualTo(-1);
+    }
+
+    @Test
     void readsBackWhatWasWritten() {
         byte[] bytes = sample();
         MutationReader reader = new MutationReader().wrap(bytes, 0, bytes.length);
@@ -77,12 +96,12 @@ class MutationTest {
 
     @Test
     void additionsToCountersAreMarkedAndNothingToStore() {
-        ByteWriter value = new ByteWriter();
-        new RowWriter().beginRow(value, 100).increment(3, 100, 5).end();
         ByteWriter position = new ByteWriter().writeByte(0x40).writeByte(1).writeByte(0x38);
         MutationWriter writer = new MutationWriter().begin(1, 1, KEY, 0, 1);
         byte[] plain = writer.partitionDeletion(5, 6).finish().toArray();
-        byte[] bytes = writer.increments(position, value).finish().toArray();
+        new RowWriter().beginRow(writer.beginRow(position), 100).increment(3, 100, 5).end();
+        writer.endRow(true);
+        byte[] bytes = writer.finish().toArray();
         assertThat(MutationReader.hasIncrements(plain, 0)).isFalse();
         assertThat(MutationReader.hasIncrements(bytes, 0)).isTrue();
         MutationReader reader = new MutationReader().wrap(bytes, 0, bytes.length);

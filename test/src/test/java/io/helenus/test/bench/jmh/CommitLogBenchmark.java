@@ -5,13 +5,13 @@ import io.helenus.commitlog.CommitLogEnvironment;
 import io.helenus.commitlog.CommitLogException;
 import io.helenus.commitlog.CommitLogListener;
 import io.helenus.commitlog.CommitLogOptions;
-import io.helenus.commitlog.LogAgentRunner;
 import io.helenus.commitlog.ReplayOptions;
 import io.helenus.commitlog.SegmentKind;
+import io.helenus.commitlog.SyncMode;
 import io.helenus.commitlog.TableId;
+import io.helenus.commitlog.agent.LogAgentRunner;
 import io.helenus.commitlog.files.NioLogFiles;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -66,11 +66,6 @@ public class CommitLogBenchmark {
         }
 
         @Override
-        public void onArchiveFailure(Path segment, Exception failure) {
-            throw new IllegalStateException(failure);
-        }
-
-        @Override
         public void onOverCapacity(long totalBytes, List<TableId> oldestDirtyTables) {}
     }
 
@@ -81,6 +76,7 @@ public class CommitLogBenchmark {
         log =
                 CommitLog.open(
                         CommitLogOptions.defaults(directory.resolve("log"))
+                                .withSyncMode(SyncMode.PERIODIC)
                                 .withSegmentKinds(kind, kind),
                         new CommitLogEnvironment(
                                 new NioLogFiles(), System::nanoTime, () -> 0, new Listener()));

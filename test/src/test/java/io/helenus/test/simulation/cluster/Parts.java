@@ -2,6 +2,7 @@ package io.helenus.test.simulation.cluster;
 
 import io.helenus.test.simulation.cluster.backup.RecoveryParts;
 import io.helenus.test.simulation.cluster.fault.DiskFaults;
+import io.helenus.test.simulation.cluster.fault.MetadataLag;
 import io.helenus.test.simulation.cluster.fault.NetworkFaults;
 import io.helenus.test.simulation.cluster.fault.ProcessFaults;
 import io.helenus.test.simulation.cluster.feed.FeedFaults;
@@ -70,6 +71,7 @@ final class Parts {
         all.add(new PaxosFaults(scenario));
         all.add(new TopologyChanges(scenario));
         all.add(new SchemaChanges(scenario));
+        all.add(new MetadataLag(scenario));
         all.add(new Maintenance(scenario));
         all.add(new RuntimeSettings(scenario));
         all.add(new BulkLoads(scenario));

@@ -7,10 +7,12 @@ import io.helenus.commitlog.files.NioLogFiles;
 import io.helenus.engine.config.Machine;
 import io.helenus.engine.config.Settings;
 import io.helenus.engine.node.Node;
+import io.helenus.engine.node.environment.NodeEnvironment;
 import io.helenus.engine.node.environment.NodeFiles;
 import io.helenus.engine.node.options.NodeOptions;
 import io.helenus.engine.node.service.RestartRequiredException;
 import io.helenus.engine.storage.files.NioStorageFiles;
+import io.helenus.engine.storage.write.LaterSchemaException;
 import io.helenus.test.simulation.cluster.model.Disturbance;
 import io.helenus.test.simulation.machine.Host;
 import io.helenus.test.simulation.machine.SimulatedProcess;
@@ -49,6 +51,7 @@ public final class SimulatedNode {
     private @Nullable Disturbance outage;
     private String lastExit = "";
     private int holds;
+    private int powerLosses;
     private boolean hasServed;
     private boolean isRetired;
 
@@ -122,13 +125,21 @@ public final class SimulatedNode {
                             .withColdStorage(options, configured)
                             .withEncryption(options, configured.encryption())
                             .withLocation(configured);
-            Node started = Node.start(options, Clock.systemUTC(), files);
+            NodeEnvironment machine =
+                    NodeEnvironment.system(Clock.systemUTC(), files)
+                            .with(_ -> "boot " + powerLosses);
+            Node started = Node.start(options, machine);
             if (isRetired) {
                 return;
             }
             node = started;
             var _ = started.restartDue().thenRun(this::restart);
         } catch (RestartRequiredException e) {
+            if (e.getCause() instanceof LaterSchemaException lag
+                    && !scenario.health.hadRecently(this, Disturbance.Kind.FAILING_DISK)) {
+                // It would not have started without its peers.
+                scenario.world.fail(new Violation("node exit", this + ": " + lag, lag));
+            }
             restart();
         } catch (IOException | RuntimeException e) {
             exit(e.toString(), e);
@@ -190,9 +201,9 @@ public final class SimulatedNode {
         kill();
     }
 
-    /// As the server does after a failover, but without closing the node first. Does not return.
+    /// As the server does when a node requests it, but without closing the node first. Does not return.
     private void restart() {
-        scenario.events.add(this + " restarts after its failover");
+        scenario.events.add(this + " restarts itself");
         scenario.world.after(RESTART_NANOS / 10, this::start);
         kill();
     }
@@ -210,7 +221,7 @@ public final class SimulatedNode {
     /// `kill -9`. Does not return to a thread of the node.
     public void kill() {
         if (process != null && !process.equals(flushed) && scenario.plan.has("no-commit-log")) {
-            scenario.losses.writesSince(this, 0);
+            scenario.losses.unsyncedSince(this, 0);
         }
         SimulatedProcess killed = process;
         beginOutage();
@@ -222,6 +233,7 @@ public final class SimulatedNode {
 
     /// Does not return to a thread of the node.
     public void losePower() {
+        powerLosses++;
         host.powerOff();
         disk.losePower();
         kill();

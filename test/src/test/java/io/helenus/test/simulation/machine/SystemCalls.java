@@ -19,6 +19,8 @@ import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.ServerChannel;
 import java.io.File;
 import java.io.IOException;
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -236,6 +238,26 @@ public final class SystemCalls extends JdkCalls {
     @Replaces("java/nio/ByteBuffer.allocateDirect")
     public static ByteBuffer allocateDirect(int bytes) {
         return ByteBuffer.allocate(bytes);
+    }
+
+    /// A killed process never closes its arenas, so the garbage collector has to free them.
+    @Replaces("java/lang/foreign/Arena.ofShared")
+    public static Arena ofShared() {
+        Arena collected = Arena.ofAuto();
+        return new Arena() {
+            @Override
+            public MemorySegment allocate(long bytes, long alignment) {
+                return collected.allocate(bytes, alignment);
+            }
+
+            @Override
+            public MemorySegment.Scope scope() {
+                return collected.scope();
+            }
+
+            @Override
+            public void close() {}
+        };
     }
 
     @Replaces("java/nio/file/Path.toRealPath")

@@ -56,6 +56,7 @@ record ScratchNode(Helenus node, Path directory, ClientSecurity login) implement
                 Helenus.embedded()
                         .nativeAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                         .set("authenticator", "PasswordAuthenticator")
+                        .set("commitlog_sync", "periodic") // the directory is deleted at exit
                         .set("start_admin", "true")
                         .set("admin_port", "0")
                         .set("start_metrics", "false")

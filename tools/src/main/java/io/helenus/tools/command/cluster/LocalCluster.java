@@ -1,5 +1,6 @@
 package io.helenus.tools.command.cluster;
 
+import io.helenus.commitlog.files.DirectorySync;
 import io.helenus.engine.util.json.Json;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -64,7 +65,7 @@ public final class LocalCluster {
     public void start(@Nullable ClusterPlan plan, List<String> settings, boolean isSecure)
             throws ClusterFailure, InterruptedException, IOException {
         long begun = System.nanoTime();
-        Path _ = Files.createDirectories(directory);
+        DirectorySync.createDirectories(directory);
         if (ClusterFile.read(directory).isEmpty() && ClusterFile.isForeign(directory)) {
             throw new ClusterFailure("%s is not empty and holds no cluster".formatted(directory));
         }

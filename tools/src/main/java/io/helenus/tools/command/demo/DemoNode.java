@@ -39,6 +39,7 @@ final class DemoNode {
                     "start_admin", "true",
                     "start_metrics", "false",
                     "memory_total", "128MiB",
+                    "commitlog_sync", "periodic", // the directory is deleted at exit
                     "commitlog_segment_size", "4MiB",
                     "native_transport_event_loops", "1",
                     "write_request_timeout", "10s", // all replicas share one busy machine

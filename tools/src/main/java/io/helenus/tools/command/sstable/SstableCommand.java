@@ -1,5 +1,6 @@
 package io.helenus.tools.command.sstable;
 
+import io.helenus.commitlog.files.DirectorySync;
 import io.helenus.engine.schema.InvalidSchemaBytesException;
 import io.helenus.engine.schema.sstable.SchemaHeader;
 import io.helenus.sstable.cache.BlockCache;
@@ -171,7 +172,7 @@ public final class SstableCommand implements Command {
                     };
             Path to = request.to();
             if (to != null && !files.isEmpty()) {
-                Files.createDirectories(to);
+                DirectorySync.createDirectories(to);
             }
             return each(files, inspection, context, request.json() && perFile ? report : null);
         } catch (IOException | UncheckedIOException e) {

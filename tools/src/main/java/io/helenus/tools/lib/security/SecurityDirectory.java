@@ -1,5 +1,6 @@
 package io.helenus.tools.lib.security;
 
+import io.helenus.commitlog.files.DirectorySync;
 import io.helenus.engine.util.json.Json;
 import io.helenus.tls.KeyStoreSource;
 import io.helenus.tls.KeyStores;
@@ -87,7 +88,7 @@ public final class SecurityDirectory {
         }
         requireAbsent(List.of(cqlshrc(), directory.resolve(HOSTS_FILE)));
         requireAbsent(filesOf(hosts));
-        Path _ = Files.createDirectories(directory);
+        DirectorySync.createDirectories(directory);
         CertificateAuthority authority = CertificateAuthority.create();
         Issued own = authority.own();
         SecurityFiles.create(keyOf(authorityFile()), own.key(), true);
@@ -175,7 +176,7 @@ public final class SecurityDirectory {
                             .formatted(name));
         }
         Issued issued = authority().issueClient(name, identityOf(name), validity);
-        Path _ = Files.createDirectories(directory.resolve("clients"));
+        DirectorySync.createDirectories(directory.resolve("clients"));
         write(clientCertificate(name), issued);
         return issued.expiry();
     }

@@ -50,6 +50,7 @@ final class KeyIndex implements AutoCloseable {
                         .set(
                                 "memtable_space",
                                 Math.max(8, copy.settings().memoryBytes() / 6 >> 20) + "MiB")
+                        .set("commitlog_sync", "periodic") // each checkpoint calls sync()
                         .set("block_cache_size", "8MiB")
                         .set("commitlog_total_space", "256MiB");
         node = encrypted(builder, copy.settings().keys()).start();

@@ -2,6 +2,7 @@ package io.helenus.engine.replication.changefeed.horizon;
 
 import io.helenus.engine.cluster.FeatureLevel;
 import io.helenus.engine.error.Callbacks;
+import io.helenus.engine.storage.write.Durability;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -15,8 +16,8 @@ final class ClockLimit {
 
     private final HorizonRows rows;
     private final IntSupplier featureLevel;
-    private final Bound written = new Bound(false);
-    private final Bound synced = new Bound(true);
+    private final Bound written = new Bound(Durability.CONFIGURED);
+    private final Bound synced = new Bound(Durability.DURABLE);
     private StoredLimit stored = StoredLimit.NONE; // guarded by this
 
     ClockLimit(HorizonRows rows, IntSupplier featureLevel) {
@@ -81,13 +82,13 @@ final class ClockLimit {
     }
 
     private final class Bound {
-        private final boolean isSynced;
+        private final Durability durability;
         private volatile long covered; // written under the limit's lock, as the rest
         private long raisedTo;
         private @Nullable CompletableFuture<Void> raising;
 
-        Bound(boolean isSynced) {
-            this.isSynced = isSynced;
+        Bound(Durability durability) {
+            this.durability = durability;
         }
 
         @Nullable CompletionStage<Void> cover(long time) {
@@ -115,7 +116,7 @@ final class ClockLimit {
                 raising = raised;
             }
             Callbacks.whenComplete(
-                    rows.write(compatible(next), isSynced),
+                    rows.write(compatible(next), durability),
                     (_, failure) -> ended(raised, next.time(), failure));
             return raised;
         }

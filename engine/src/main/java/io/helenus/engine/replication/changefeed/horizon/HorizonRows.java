@@ -11,6 +11,7 @@ import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.mutation.MutationWriter;
 import io.helenus.engine.storage.mutation.WriteCallback;
+import io.helenus.engine.storage.write.Durability;
 import io.helenus.engine.util.binary.Binary;
 import io.helenus.gossip.ring.Murmur3Token;
 import io.helenus.sstable.file.ReadMode;
@@ -74,22 +75,27 @@ record HorizonRows(StorageEngine storage, ReplicaWriter writes) {
         ByteWriter value =
                 Binary.writeUuid(new ByteWriter().writeByte(FENCE_VERSION), log).writeLong(epoch);
         UUID id = new UUID(log.getMostSignificantBits(), ~log.getLeastSignificantBits());
-        return write(FENCES, id, row(value, epoch), true);
+        return write(FENCES, id, row(value, epoch), Durability.DURABLE);
     }
 
-    CompletionStage<Void> write(StoredLimit limit, boolean isSynced) {
-        return write(LIMIT, TABLE.id(), row(limit.write(), limit.timestamp()), isSynced);
+    CompletionStage<Void> write(StoredLimit limit, Durability durability) {
+        return write(LIMIT, TABLE.id(), row(limit.write(), limit.timestamp()), durability);
     }
 
     /// Completes after an fsync.
     CompletionStage<Void> write(HoldEntry hold) {
-        return write(HOLDS, hold.id(), row(hold.write(new ByteWriter()), hold.floor()), true);
+        return write(
+                HOLDS,
+                hold.id(),
+                row(hold.write(new ByteWriter()), hold.floor()),
+                Durability.DURABLE);
     }
 
+    /// Starts no sync: a hold that returns after a crash is released again.
     CompletionStage<Void> delete(HoldEntry hold, int nowSeconds) {
         ByteWriter row = new ByteWriter();
         new RowWriter().beginDeletedRow(row, hold.floor(), nowSeconds).end();
-        return write(HOLDS, hold.id(), row, false);
+        return write(HOLDS, hold.id(), row, Durability.LOGGED);
     }
 
     private static ByteWriter row(ByteWriter value, long timestamp) {
@@ -101,7 +107,8 @@ record HorizonRows(StorageEngine storage, ReplicaWriter writes) {
         return row;
     }
 
-    private CompletionStage<Void> write(byte[] key, UUID id, ByteWriter row, boolean isSynced) {
+    private CompletionStage<Void> write(
+            byte[] key, UUID id, ByteWriter row, Durability durability) {
         ByteWriter clustering = Binary.writeUuid(new ByteWriter(), id);
         ByteWriter position = new ByteWriter();
         TABLE.clustering()
@@ -113,7 +120,7 @@ record HorizonRows(StorageEngine storage, ReplicaWriter writes) {
                         .begin(0, token(key), key, 0, key.length)
                         .entry(position.writeByte(RowKeys.ROW_END), row)
                         .finish();
-        ByteWriter payload = WritePayload.begin(isSynced);
+        ByteWriter payload = WritePayload.begin(durability);
         WritePayload.add(payload, TABLE.id(), mutation.array(), 0, mutation.length());
         CompletableFuture<Void> written = new CompletableFuture<>();
         writes.admit(

@@ -3,6 +3,7 @@ package io.helenus.engine.replication.replica.protocol;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.WriteBatch;
 import io.helenus.engine.storage.mutation.MutationReader;
+import io.helenus.engine.storage.write.Durability;
 import io.helenus.engine.util.binary.Binary;
 import io.helenus.sstable.model.ByteWriter;
 import java.nio.ByteBuffer;
@@ -15,17 +16,19 @@ import org.jspecify.annotations.Nullable;
 /// The payload of a write request, and of a hint: a sequence of mutations that survive a crash together or not at all.
 /// A replayed write is marked as *late*, and the replica skips tables without an incarnation that were truncated
 /// since it began; only the replica knows which came first.
-/// A hint is marked when it is sent, not when it is stored. Integers are big-endian.
+/// A hint is marked when it is sent, not when it is stored. Release 1.3 and earlier ignore the flag for
+/// [Durability#LOGGED], which at most costs them a sync. Integers are big-endian.
 ///
 /// | field    | type   | meaning                                                                       |
 /// |----------|--------|-------------------------------------------------------------------------------|
-/// | flags    | u8     | 1 fsync the commit log before it is visible, 2 late; from internode           |
+/// | flags    | u8     | 1 `DURABLE`, 32 `LOGGED`, neither `CONFIGURED`; 2 late; from internode        |
 /// |          |        | version 4 on, bits 2 to 4 are the code of its `WriteOrigin` (0 a client)      |
 /// | age      | i64    | only if late: microseconds since it began, as node clocks differ              |
 /// | table    | 16     | its id; table and mutation repeat for each one                                |
 /// | mutation | u32, n | as [io.helenus.engine.storage.mutation] says                                  |
 public final class WritePayload {
-    private static final int FORCED = 1;
+    private static final int DURABLE = 1;
+    private static final int LOGGED = 32;
     private static final int LATE = 2;
     private static final int ORIGIN_SHIFT = 2;
     private static final int ORIGIN_MASK = 7;
@@ -38,13 +41,13 @@ public final class WritePayload {
 
     private WritePayload() {}
 
-    public static ByteWriter begin(boolean isForced) {
-        return new ByteWriter(256).writeByte(isForced ? FORCED : 0);
+    public static ByteWriter begin(Durability durability) {
+        return new ByteWriter(256).writeByte(flag(durability));
     }
 
     /// The same, with an array that one mutation of this size fills exactly.
-    public static ByteWriter begin(boolean isForced, int mutationBytes) {
-        return new ByteWriter(1 + HEADER_BYTES + mutationBytes).writeByte(isForced ? FORCED : 0);
+    public static ByteWriter begin(Durability durability, int mutationBytes) {
+        return new ByteWriter(1 + HEADER_BYTES + mutationBytes).writeByte(flag(durability));
     }
 
     /// The same for who gets it late.
@@ -56,19 +59,30 @@ public final class WritePayload {
         return late.put(payload.duplicate().position(payload.position() + 1)).flip();
     }
 
-    /// A copy that the replica fsyncs before it acknowledges it.
-    public static ByteBuffer withFsync(ByteBuffer payload) {
+    private static int flag(Durability durability) {
+        return switch (durability) {
+            case UNLOGGED -> throw new IllegalArgumentException("A write request is always logged");
+            case LOGGED -> LOGGED;
+            case CONFIGURED -> 0;
+            case DURABLE -> DURABLE;
+        };
+    }
+
+    /// A copy with another durability.
+    public static ByteBuffer with(Durability durability, ByteBuffer payload) {
         ByteBuffer copy = ByteBuffer.allocate(payload.remaining()).put(payload.duplicate()).flip();
-        return copy.put(0, (byte) (copy.get(0) | FORCED));
+        return copy.put(0, (byte) (copy.get(0) & ~(DURABLE | LOGGED) | flag(durability)));
     }
 
-    public static byte[] withFsync(byte[] payload) {
-        return withFsync(ByteBuffer.wrap(payload)).array();
+    public static byte[] with(Durability durability, byte[] payload) {
+        return with(durability, ByteBuffer.wrap(payload)).array();
     }
 
-    /// A copy that the replica fsyncs only as its `commitlog_sync` requires.
-    public static ByteBuffer withoutFsync(byte[] payload) {
-        return ByteBuffer.wrap(payload.clone()).put(0, (byte) (payload[0] & ~FORCED));
+    /// The payload to store as a hint. That is deleted once it is acknowledged, so it must not be merely logged.
+    public static byte[] asHint(byte[] payload) {
+        return durability(payload) == Durability.LOGGED
+                ? with(Durability.CONFIGURED, payload)
+                : payload;
     }
 
     /// A copy that names its origin, for a peer of internode version 4 or later.
@@ -88,12 +102,16 @@ public final class WritePayload {
         out.writeInt(length).writeBytes(mutation, offset, length);
     }
 
-    public static boolean isForced(byte[] payload) {
-        return isForced(ByteBuffer.wrap(payload));
+    public static Durability durability(byte[] payload) {
+        return durability(ByteBuffer.wrap(payload));
     }
 
-    public static boolean isForced(ByteBuffer payload) {
-        return payload.hasRemaining() && (payload.get(payload.position()) & FORCED) != 0;
+    public static Durability durability(ByteBuffer payload) {
+        int flags = payload.hasRemaining() ? payload.get(payload.position()) : 0;
+        if ((flags & DURABLE) != 0) {
+            return Durability.DURABLE;
+        }
+        return (flags & LOGGED) != 0 ? Durability.LOGGED : Durability.CONFIGURED;
     }
 
     /// Whether it is a replayed hint.

@@ -4,6 +4,8 @@ import io.helenus.engine.replication.replica.protocol.ReplicaFormatException;
 import io.helenus.engine.replication.siblings.CausalContext;
 import io.helenus.engine.replication.siblings.Dot;
 import io.helenus.engine.replication.siblings.VersionKeys;
+import io.helenus.engine.storage.TableStore;
+import io.helenus.engine.storage.WriteBatch;
 import io.helenus.engine.storage.mutation.MutationReader;
 import io.helenus.engine.storage.mutation.MutationReader.Operation;
 import io.helenus.engine.storage.mutation.MutationWriter;
@@ -51,6 +53,11 @@ final class DraftVersion {
 
     long token() {
         return RowKeys.token(array, partitionOffset);
+    }
+
+    /// The draft itself as a write to a table.
+    WriteBatch asBatch(TableStore table) {
+        return new WriteBatch().add(table, array, offset, length);
     }
 
     /// A bound before or after all versions of the row.

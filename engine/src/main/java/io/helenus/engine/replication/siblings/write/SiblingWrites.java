@@ -25,6 +25,7 @@ import io.helenus.engine.replication.write.WriteCompletion;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.WriteBatch;
 import io.helenus.engine.storage.lookup.TableUnavailableException;
+import io.helenus.engine.storage.write.Durability;
 import io.helenus.gossip.Endpoint;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.Map;
@@ -186,7 +187,7 @@ public final class SiblingWrites {
             } else if (leader.isSelf()) {
                 calls.admission().write(new LocalLeader(leader));
             } else {
-                ByteWriter payload = WritePayload.begin(false);
+                ByteWriter payload = WritePayload.begin(Durability.CONFIGURED);
                 WritePayload.add(payload, table.id(), mutation, 0, mutation.length);
                 calls.leadSibling(leader, payload, new RemoteLeader(leader));
             }

@@ -12,7 +12,8 @@
 /// 2. The coordinator checks that the consistency level is available, and sends the draft to the nearest live replica,
 ///    the *leader*. That is the coordinator itself if it is a replica.
 /// 3. The leader takes the partition lock, reads the row's keys, checks the sibling limit, assigns the dot and stores the
-///    version. It releases the lock and returns the dot.
+///    version. It releases the lock and returns the dot. Writes that have waited for the lock are stored in one commit log record
+///    ([io.helenus.engine.replication.replica.GroupCommit]); each counts the versions of those before it.
 /// 4. The coordinator sends the version to the other replicas as an ordinary write, with hints and sloppy quorums. The
 ///    leader counts as one acknowledgement.
 ///

@@ -3,12 +3,15 @@ package io.helenus.engine.replication.view.update;
 import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.replication.batchlog.BatchIds;
 import io.helenus.engine.replication.batchlog.Batchlog;
+import io.helenus.engine.replication.replica.GroupCallback;
+import io.helenus.engine.replication.replica.GroupCommit;
 import io.helenus.engine.replication.replica.PartitionLocks;
 import io.helenus.engine.replication.replica.PartitionLocks.Turn;
 import io.helenus.engine.replication.replica.ViewMaintenance;
 import io.helenus.engine.replication.replica.protocol.RequestDroppedException;
 import io.helenus.engine.replication.request.CoordinatorEnvironment;
 import io.helenus.engine.replication.view.update.ViewUpdateSender.Sending;
+import io.helenus.engine.schema.system.SystemSchema;
 import io.helenus.engine.storage.AttachedViews;
 import io.helenus.engine.storage.ReadContext;
 import io.helenus.engine.storage.StorageEngine;
@@ -16,8 +19,8 @@ import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.WriteBatch;
 import io.helenus.engine.storage.WriteOutcome;
 import io.helenus.engine.storage.lookup.Lookup;
-import io.helenus.engine.storage.mutation.MutationReader;
 import io.helenus.engine.storage.mutation.WriteCallback;
+import io.helenus.engine.storage.write.Durability;
 import io.helenus.engine.util.clock.WallClock;
 import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.model.ByteWriter;
@@ -35,21 +38,25 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Applies writes to tables that have materialized views. It computes the view updates under the partition locks and
-/// writes them in the same commit log record as the base write, so a crash keeps both or neither.
+/// writes them in the same commit log record as the base write, so a crash keeps both or neither. Writes that wait
+/// for a lock share a record ([GroupCommit]).
 ///
 /// These locks are separate from the partition locks of LWTs and counters. The lock order is fixed: a holder of one of
 /// those may wait for one of these, never the reverse. Any thread.
 public final class BaseTableWriter implements ViewMaintenance {
     private static final Logger LOG = LoggerFactory.getLogger(BaseTableWriter.class);
     private static final int MICROS = 1_000_000;
+    private static final UUID PAXOS = SystemSchema.paxos().id();
 
     private final StorageEngine storage;
     private final PartitionLocks queues;
+    private final GroupCommit<Queued> groups;
     private final PartitionLocks memory;
     private final Executor executor;
     private final WallClock wallMicros;
@@ -63,6 +70,7 @@ public final class BaseTableWriter implements ViewMaintenance {
         executor = environment.queued();
         wallMicros = environment.wallMicros();
         queues = environment.newLocks(environment.timeouts().write());
+        groups = new GroupCommit<>(queues, storage::recordBytesMax, this::writeGroup);
         memory = environment.newLocks(environment.timeouts().write());
     }
 
@@ -71,26 +79,22 @@ public final class BaseTableWriter implements ViewMaintenance {
     }
 
     @Override
-    public WriteOutcome write(WriteBatch batch, boolean forced, WriteCallback later) {
-        long[] tokens = tokens(batch);
-        Turn turn = queues.tryEnter(tokens);
+    public WriteOutcome write(WriteBatch batch, Durability durability, WriteCallback later) {
+        Turn turn = queues.tryEnter(GroupCommit.tokens(batch));
         if (turn == null) {
-            WriteBatch copy = batch.copy();
-            queues.enter(
-                    come -> new Waiting(copy, forced, new InTurn(come, later)).run(),
-                    later::isExpired,
-                    later::failed,
-                    tokens);
+            groups.enqueue(new Queued(batch.copy(), durability, later));
             return WriteOutcome.LATER;
         }
         boolean isOver = true;
         try {
-            WriteOutcome outcome = write(batch, forced, ReadMode.CACHED, new InTurn(turn, later));
+            WriteOutcome outcome =
+                    write(batch, durability, ReadMode.CACHED, new InTurn(turn, later));
             isOver = outcome == WriteOutcome.APPLIED;
             return outcome;
         } catch (RestartException _) { // nothing was written
             isOver = false;
-            executor.execute(new Waiting(batch.copy(), forced, new InTurn(turn, later)));
+            Queued write = new Queued(batch.copy(), durability, later);
+            executor.execute(() -> groups.resume(write, turn));
             return WriteOutcome.LATER;
         } finally {
             if (isOver) {
@@ -234,16 +238,6 @@ public final class BaseTableWriter implements ViewMaintenance {
         }
     }
 
-    private static long[] tokens(WriteBatch batch) {
-        long[] tokens = new long[batch.count()];
-        for (int i = 0; i < tokens.length; i++) {
-            byte[] array = batch.array(i);
-            int partition = MutationReader.partitionOffset(array, batch.offset(i), batch.length(i));
-            tokens[i] = RowKeys.token(array, partition);
-        }
-        return tokens;
-    }
-
     /// Releases the partition locks when the write ends.
     record InTurn(Turn turn, WriteCallback callback) implements WriteCallback {
         @Override
@@ -264,15 +258,56 @@ public final class BaseTableWriter implements ViewMaintenance {
         }
     }
 
-    /// A queued write that has acquired its partition locks.
+    /// A write that waits for its partition locks.
+    private record Queued(WriteBatch batch, Durability durability, WriteCallback callback)
+            implements GroupCommit.Member {
+        /// A Paxos commit stays alone, because a backup takes each record for one commit. Its proposer has formed a group already.
+        @Override
+        public @Nullable Object groupKey() {
+            for (int i = 0; i < batch.count(); i++) {
+                if (batch.table(i).name().id().equals(PAXOS)) {
+                    return null;
+                }
+            }
+            return durability;
+        }
+
+        @Override
+        public boolean isExpired() {
+            return callback.isExpired();
+        }
+
+        @Override
+        public void failed(Throwable failure) {
+            callback.failed(failure);
+        }
+    }
+
+    private void writeGroup(GroupCommit<Queued>.Group group) {
+        List<Queued> members = group.members();
+        WriteCallback end =
+                new InTurn(
+                        group.turn(),
+                        new GroupCallback(members.stream().map(Queued::callback).toList()));
+        new Waiting(group.batch(), members.getFirst().durability(), end, group::abort).run();
+    }
+
+    /// Writes that have acquired their partition locks.
     private final class Waiting implements Runnable {
         private final WriteBatch batch;
-        private final boolean forced;
+        private final Durability durability;
         private final WriteCallback end;
+        private final Consumer<RuntimeException> onRefusal;
 
-        Waiting(WriteBatch batch, boolean forced, WriteCallback end) {
+        /// @param onRefusal called instead of `end` if the write cannot begin
+        Waiting(
+                WriteBatch batch,
+                Durability durability,
+                WriteCallback end,
+                Consumer<RuntimeException> onRefusal) {
+            this.onRefusal = onRefusal;
             this.batch = batch;
-            this.forced = forced;
+            this.durability = durability;
             this.end = end;
         }
 
@@ -288,9 +323,9 @@ public final class BaseTableWriter implements ViewMaintenance {
             }
             WriteOutcome outcome;
             try {
-                outcome = write(batch, forced, ReadMode.FILL, end);
+                outcome = write(batch, durability, ReadMode.FILL, end);
             } catch (RuntimeException e) {
-                end.failed(e);
+                onRefusal.accept(e);
                 return;
             }
             if (outcome == WriteOutcome.APPLIED) {
@@ -300,22 +335,21 @@ public final class BaseTableWriter implements ViewMaintenance {
     }
 
     private WriteOutcome write(
-            WriteBatch batch, boolean forced, ReadMode mode, WriteCallback later) {
+            WriteBatch batch, Durability durability, ReadMode mode, WriteCallback later) {
         while (true) {
             WriteBatch all = new WriteBatch();
             List<AttachedViews.Changes> changes = begin(batch, all);
             List<AttachedViews.Write> follow = next(changes, mode);
             if (!changes.isEmpty() || bytes(follow) > AttachedViews.PART_BYTES_MAX) {
-                return writeInParts(batch, forced, mode, later);
+                return writeInParts(batch, durability, mode, later);
             }
             Sending sending = place.replicas().add(follow, all);
             if (!follow.isEmpty() && !ViewUpdateWriter.fits(all, storage)) {
-                return writeInParts(batch, forced, mode, later);
+                return writeInParts(batch, durability, mode, later);
             }
             WriteCallback end = sending == null ? later : sending.before(later);
             try {
-                WriteOutcome outcome =
-                        forced ? storage.writeForced(all, end) : storage.write(all, end);
+                WriteOutcome outcome = storage.write(all, durability, end);
                 if (sending != null && outcome == WriteOutcome.APPLIED) {
                     sending.begin();
                 }
@@ -331,7 +365,7 @@ public final class BaseTableWriter implements ViewMaintenance {
 
     /// Computes the view updates anew, so that none of them stays in memory while the write waits.
     private WriteOutcome writeInParts(
-            WriteBatch batch, boolean forced, ReadMode mode, WriteCallback later) {
+            WriteBatch batch, Durability durability, ReadMode mode, WriteCallback later) {
         if (mode == ReadMode.CACHED) {
             throw RestartException.WORK;
         }
@@ -344,8 +378,8 @@ public final class BaseTableWriter implements ViewMaintenance {
             }
         }
         WriteBatch base = new WriteBatch();
-        Source source = new Source(batch, forced, begin(batch, base), later);
-        new LargeBaseWrite(place, base, forced, source, later).begin();
+        Source source = new Source(batch, durability, begin(batch, base), later);
+        new LargeBaseWrite(place, base, durability, source, later).begin();
         return WriteOutcome.LATER;
     }
 
@@ -419,17 +453,17 @@ public final class BaseTableWriter implements ViewMaintenance {
     /// What follows from a long write, as far as that has not been found yet.
     private final class Source implements LargeBaseWrite.Source {
         private final WriteBatch batch;
-        private final boolean forced;
+        private final Durability durability;
         private final List<AttachedViews.Changes> changes;
         private final WriteCallback end;
 
         Source(
                 WriteBatch batch,
-                boolean forced,
+                Durability durability,
                 List<AttachedViews.Changes> changes,
                 WriteCallback end) {
             this.batch = batch;
-            this.forced = forced;
+            this.durability = durability;
             this.changes = changes;
             this.end = end;
         }
@@ -441,7 +475,7 @@ public final class BaseTableWriter implements ViewMaintenance {
 
         @Override
         public void restart() {
-            executor.execute(new Waiting(batch, forced, end));
+            executor.execute(new Waiting(batch, durability, end, end::failed));
         }
     }
 }

@@ -10,6 +10,7 @@ import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.WriteBatch;
 import io.helenus.engine.storage.WriteOutcome;
 import io.helenus.engine.storage.mutation.WriteCallback;
+import io.helenus.engine.storage.write.Durability;
 import io.helenus.engine.util.Preconditions;
 import java.util.List;
 import java.util.UUID;
@@ -45,7 +46,7 @@ final class LargeBaseWrite implements WriteCallback {
 
     private final Place place;
     private final WriteBatch batch;
-    private final boolean forced;
+    private final Durability durability;
     private final Source source;
     private final WriteCallback end;
     private final UUID id;
@@ -53,12 +54,15 @@ final class LargeBaseWrite implements WriteCallback {
     private boolean isLogged;
 
     /// @param batch with bytes of its own, which says who follows
-    /// @param forced seen after its record has been forced
     LargeBaseWrite(
-            Place place, WriteBatch batch, boolean forced, Source source, WriteCallback end) {
+            Place place,
+            WriteBatch batch,
+            Durability durability,
+            Source source,
+            WriteCallback end) {
         this.place = place;
         this.batch = batch;
-        this.forced = forced;
+        this.durability = durability;
         this.source = source;
         this.end = end;
         id = place.ids().next();
@@ -115,11 +119,7 @@ final class LargeBaseWrite implements WriteCallback {
             batch.add(log, row, 1, row.length - 1);
         }
         try {
-            WriteOutcome outcome =
-                    forced
-                            ? place.storage().writeForced(batch, end)
-                            : place.storage().write(batch, end);
-            if (outcome == WriteOutcome.APPLIED) {
+            if (place.storage().write(batch, durability, end) == WriteOutcome.APPLIED) {
                 end.applied();
             }
         } catch (RuntimeException e) {

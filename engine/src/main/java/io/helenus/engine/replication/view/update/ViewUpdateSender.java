@@ -23,6 +23,7 @@ import io.helenus.engine.storage.WriteBatch;
 import io.helenus.engine.storage.lookup.Lookup;
 import io.helenus.engine.storage.mutation.MutationReader;
 import io.helenus.engine.storage.mutation.WriteCallback;
+import io.helenus.engine.storage.write.Durability;
 import io.helenus.gossip.Endpoint;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowKeys;
@@ -171,7 +172,7 @@ public final class ViewUpdateSender {
 
         private void add(ReplicaNode node, ReplicatedTable table, ByteWriter mutation) {
             WritePayload.add(
-                    payloads.computeIfAbsent(node, _ -> WritePayload.begin(false)),
+                    payloads.computeIfAbsent(node, _ -> WritePayload.begin(Durability.CONFIGURED)),
                     table.id(),
                     mutation.array(),
                     0,

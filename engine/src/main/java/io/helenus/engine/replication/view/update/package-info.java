@@ -15,6 +15,9 @@
 /// one commit log record, so a crash keeps both or neither. An update for another node goes into the local batchlog in that
 /// same record, and stays there until that node has acknowledged it or a hint is stored.
 ///
+/// Writes that have waited for the lock are merged, and share that record ([io.helenus.engine.replication.replica.GroupCommit]). A view
+/// key that one of them names and another supersedes still gets its tombstone, because other base replicas may have applied it.
+///
 /// A view with the base table's partition key has the same replicas, so each of them, pending ones included, has updated its
 /// own copy when it acknowledges a write. A quorum read of such a view misses no row of a quorum write. It can return a row
 /// under its former key as well: a replica that missed the former value writes no tombstone for it.

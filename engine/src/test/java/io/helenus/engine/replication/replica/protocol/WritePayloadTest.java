@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.storage.lookup.UnknownTableException;
+import io.helenus.engine.storage.write.Durability;
 import io.helenus.sstable.model.ByteWriter;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -20,7 +21,7 @@ class WritePayloadTest {
     private static final UUID THREE = new UUID(3, 3);
 
     private static ByteBuffer payload(UUID... tables) {
-        ByteWriter out = WritePayload.begin(true);
+        ByteWriter out = WritePayload.begin(Durability.DURABLE);
         for (UUID table : tables) {
             byte[] mutation = new byte[(int) table.getLeastSignificantBits() * 10];
             WritePayload.add(out, table, mutation, 1, mutation.length - 1);

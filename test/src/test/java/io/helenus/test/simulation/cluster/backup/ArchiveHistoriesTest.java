@@ -274,6 +274,7 @@ final class ArchiveHistoriesTest {
 
     @Test
     void aPowerLossAfterASchemaChangeIsNoFork(Script given) {
+        given.usePeriodicCommitLog();
         start(given, 3);
         insert(1);
         run("TRUNCATE kv");

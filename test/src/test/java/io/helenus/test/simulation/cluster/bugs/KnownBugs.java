@@ -16,6 +16,7 @@ public final class KnownBugs {
         all.addAll(ContentionBugs.ALL);
         all.addAll(FeedBugs.ALL);
         all.add(LookupBugs.UNOPENED_VIEW);
+        all.add(LookupBugs.LATER_SCHEMA);
         all.addAll(SiblingBugs.ALL);
         all.addAll(TopologyBugs.ALL);
         all.addAll(FailoverBugs.ALL);

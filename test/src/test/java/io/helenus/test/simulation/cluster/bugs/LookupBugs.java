@@ -1,6 +1,6 @@
 package io.helenus.test.simulation.cluster.bugs;
 
-/// Bugs that mistake a table that is not open for a dropped one.
+/// Bugs of a node that lacks a table or its schema.
 public final class LookupBugs {
     public static final KnownBug UNOPENED_VIEW =
             KnownBug.of(
@@ -10,6 +10,15 @@ public final class LookupBugs {
                     "replication/view/update/ViewUpdateSender.java",
                     "if (view.hasEnded())",
                     "if (storage.table(write.table()) == null)");
+
+    public static final KnownBug LATER_SCHEMA =
+            KnownBug.of(
+                    "a write is logged before its schema",
+                    7_000_001_404L,
+                    "metadata-lag three-replicas",
+                    "storage/write/SchemaGate.java",
+                    "return schemaEpoch <= durableEpoch;",
+                    "return true;");
 
     private LookupBugs() {}
 }

@@ -19,6 +19,16 @@ final class ReplicationBugs {
                             "case QUORUM, SERIAL -> total / 2 + 1;",
                             "case QUORUM, SERIAL -> Math.max(1, total / 2);"),
                     KnownBug.of(
+                            "a write is acknowledged while its sync runs",
+                            5_000_001_144L,
+                            "plain power-loss synced-commit-log one-replica",
+                            "storage/PendingRecord.java",
+                            "log.commitLog().whenDurable(position, this);",
+                            "log.sync(); returnHome();",
+                            "storage/PendingRecord.java",
+                            "|| log.commitLog().isDurable(position)",
+                            "|| true"),
+                    KnownBug.of(
                             "an acknowledgement counts twice",
                             6_000_011_087L,
                             DIVERGENT + " hot-rows",

@@ -119,6 +119,12 @@ public final class Script {
         settings.put("hinted_handoff_enabled", "false");
     }
 
+    /// From the next start of each node, a write is synced only if the code under test requests that. With the default, the
+    /// sync of any other write would hide a missing request.
+    public void usePeriodicCommitLog() {
+        settings.put("commitlog_sync", "periodic");
+    }
+
     /// Makes the running nodes send their rows even if they agree, so that a response's size shows what was read.
     public void disableResponseHashes() {
         for (SimulatedNode node : nodes()) {

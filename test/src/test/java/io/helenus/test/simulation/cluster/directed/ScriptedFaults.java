@@ -10,6 +10,7 @@ import io.helenus.test.simulation.cluster.SimulatedNode;
 import io.helenus.test.simulation.cluster.model.Disturbance;
 import io.helenus.test.simulation.machine.World;
 import io.helenus.test.simulation.machine.network.MessageFilter;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -63,6 +64,12 @@ public final class ScriptedFaults {
     /// Makes coordinators send each proposal and its commit as separate requests, of the verbs `PAXOS` and `WRITE`.
     public Fault failEarlyCommits() {
         return fail(frame -> frame.isRequest(Verb.EARLY_COMMIT));
+    }
+
+    /// Keeps a node from reading other replicas. It cannot catch up, and its reads at `ONE` show its own copy.
+    public Fault failRemoteReads(SimulatedNode node) {
+        List<Verb> reads = List.of(Verb.READ, Verb.READ_DIGEST, Verb.REPAIR);
+        return fail(frame -> frame.from().equals(node.host) && reads.contains(frame.verb()));
     }
 
     /// Drops all messages between a node and its peers. Clients still reach it.

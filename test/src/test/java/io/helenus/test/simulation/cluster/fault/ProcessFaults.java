@@ -66,7 +66,8 @@ public final class ProcessFaults implements Part {
             boolean isSyncLate =
                     scenario.health.hadRecently(node, Disturbance.Kind.UNRESPONSIVE)
                             || scenario.health.hadRecently(node, Disturbance.Kind.DOWN);
-            scenario.losses.writesSince(node, isSyncLate ? 0 : scenario.world.now() - 11 * SECOND);
+            scenario.losses.unsyncedSince(
+                    node, isSyncLate ? 0 : scenario.world.now() - 11 * SECOND);
         }
         if (losesPower) {
             node.losePower();

@@ -47,6 +47,13 @@ public final class Health {
         return during(begin, end).anyMatch(each -> List.of(kinds).contains(each.kind));
     }
 
+    /// Whether a period includes a moment at which the cluster had recovered from all earlier disturbances.
+    boolean wasCalmBetween(long begin, long end) {
+        return Stream.concat(Stream.of(end), disturbances.stream().map(each -> each.begin - 1))
+                .filter(time -> time - RECOVERY_NANOS >= begin && time <= end)
+                .anyMatch(time -> during(time, time).findAny().isEmpty());
+    }
+
     /// Whether hints on other nodes may have counted towards a write's consistency level.
     public boolean mayUseSubstitutes(Access write) {
         return scenario.plan.hasFeature("sloppy-quorum")

@@ -10,9 +10,20 @@ import java.util.stream.Stream;
 
 /// The events in which a replica may lose acknowledged writes, and the writes that they excuse.
 public final class Losses {
+    /// When the cluster restores the replica.
+    private enum Recovery {
+        BEFORE_READS,
+        /// As soon as it is undisturbed. Until then the replica serves the reads that need it.
+        WHEN_CALM,
+        BY_REPAIR
+    }
+
     /// @param since the oldest acknowledgement that it affects
-    /// @param isNoticed whether the cluster restores the replica before it reads from it
-    private record Loss(SimulatedNode node, long since, long time, boolean isNoticed) {}
+    private record Loss(SimulatedNode node, long since, long time, Recovery recovery) {
+        boolean isNoticed() {
+            return recovery == Recovery.BEFORE_READS;
+        }
+    }
 
     private final Scenario scenario;
     private final List<Loss> losses = new ArrayList<>();
@@ -24,12 +35,12 @@ public final class Losses {
 
     /// The node is gone for good, or has a corrupt file.
     public void anyWrite(SimulatedNode node) {
-        losses.add(new Loss(node, 0, scenario.world.now(), true));
+        losses.add(new Loss(node, 0, scenario.world.now(), Recovery.BEFORE_READS));
     }
 
     /// The same for a node whose earlier writes are safe: a repair has copied them, or it returns to a copy that has them.
     public void anyWriteSince(SimulatedNode node, long time) {
-        losses.add(new Loss(node, time, scenario.world.now(), true));
+        losses.add(new Loss(node, time, scenario.world.now(), Recovery.BEFORE_READS));
     }
 
     /// A node's hints are deleted, or lost with the node.
@@ -42,10 +53,15 @@ public final class Losses {
         return write.begin() <= hintsLostAt || of(write, time).findAny().isPresent();
     }
 
-    /// A loss after which the replica, or its successor, serves reads: a power loss with a periodic commit log, a crash
-    /// without a commit log, or a removal without streaming.
+    /// A power loss with a periodic commit log, or a crash without a commit log. The node notices it at its next start.
+    public void unsyncedSince(SimulatedNode node, long time) {
+        losses.add(new Loss(node, time, scenario.world.now(), Recovery.WHEN_CALM));
+    }
+
+    /// A loss after which the replica, or its successor, serves reads: skipped commit log records, or a removal without
+    /// streaming.
     public void writesSince(SimulatedNode node, long time) {
-        losses.add(new Loss(node, time, scenario.world.now(), false));
+        losses.add(new Loss(node, time, scenario.world.now(), Recovery.BY_REPAIR));
     }
 
     /// The given time, or the earlier one from which a later power loss may have erased the commit log.
@@ -63,6 +79,20 @@ public final class Losses {
     /// Whether a replica may have lost a write before a time, so that quorums need no longer overlap in it.
     public boolean mayBreakQuorum(Access write, long time) {
         return !isEmpty() && of(write, time).anyMatch(loss -> !loss.isNoticed());
+    }
+
+    /// The same for one read, which has to see what a replica has had the time to copy after a crash.
+    public boolean mayBreakQuorum(Access write, Access read) {
+        return !isEmpty()
+                && of(write, read.end())
+                        .anyMatch(loss ->
+                                switch (loss.recovery()) {
+                                    case BEFORE_READS -> false;
+                                    case WHEN_CALM ->
+                                            !scenario.health.wasCalmBetween(
+                                                    loss.time(), read.begin());
+                                    case BY_REPAIR -> true;
+                                });
     }
 
     /// Whether every replica that acknowledged a write may have lost it before a time.

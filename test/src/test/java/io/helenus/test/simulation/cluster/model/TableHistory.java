@@ -77,7 +77,7 @@ public final class TableHistory {
                 && !mayBeWiped(read, write)
                 && !scenario.losses.mayLoseAllCopies(write, read.end())
                 && (read.level == ConsistencyLevel.ALL
-                        || !scenario.losses.mayBreakQuorum(write, read.end()));
+                        || !scenario.losses.mayBreakQuorum(write, read));
     }
 
     /// Whether a wipe may lie between a write and a read.

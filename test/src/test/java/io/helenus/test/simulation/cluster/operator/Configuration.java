@@ -29,8 +29,8 @@ public final class Configuration implements Part {
         settings.put("auto_snapshot", chance.oneOf("true", "false"));
         settings.put(
                 "commitlog_sync",
-                plan.feature("synced-commit-log", 0.5)
-                        ? chance.oneOf("group", "batch")
+                plan.feature("synced-commit-log", 0.7)
+                        ? chance.happens(0.15) ? "group" : "batch"
                         : "periodic");
         settings.put("hinted_handoff_enabled", String.valueOf(!plan.feature("no-hints", 0.25)));
         settings.put("max_hint_window", plan.feature("short-hint-window", 0.15) ? "5s" : "3h");

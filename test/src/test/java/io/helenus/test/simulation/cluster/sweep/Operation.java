@@ -12,6 +12,7 @@ interface Operation {
     /// By name.
     static Map<String, Supplier<Operation>> all() {
         Map<String, Supplier<Operation>> all = new LinkedHashMap<>();
+        all.put("writes", Writes::new);
         all.put("flush", Flush::new);
         all.put("compaction", () -> new Compaction(false));
         all.put("sliced-merge", () -> new Compaction(true));

@@ -85,7 +85,6 @@ final class Trial {
     void run(Fixture fixture) {
         startFrom(fixture);
         rows.write(ExpectedRows.Round.BEFORE_OPERATION);
-        syncCommitLogs();
         operation.arrange(this);
         CompletableFuture<Boolean> command = runUntilFault();
         writeAfterFault(command);
@@ -191,16 +190,8 @@ final class Trial {
                         .containsAll(TABLES);
     }
 
-    /// The commit log is periodic, so only this makes the clients' writes durable. The nodes must sync their own.
-    private void syncCommitLogs() {
-        for (SimulatedNode node : script.nodes()) {
-            script.inside(node, () -> node.node().storage().syncLog().join());
-        }
-    }
-
     /// Shows whether the recovery has relied on anything that the fault left unsynced.
     private void losePower() {
-        syncCommitLogs();
         script.scenario.events.add("all nodes lose power");
         for (SimulatedNode node : script.nodes()) {
             node.disk.loseAllUnsynced();

@@ -103,7 +103,7 @@ public final class Disk {
         failureProbability = probability;
     }
 
-    /// The operations that fail with `EIO`, and have no effect; null for none. The predicate runs once before each
+    /// The operations that fail with `EIO`; null for none. Only a failed fsync has an effect. The predicate runs once before each
     /// operation, on its thread, and may kill the calling process. A rename passes its target.
     public void setFailing(@Nullable BiPredicate<DiskOperation, Path> operations) {
         failing = operations;
@@ -149,11 +149,7 @@ public final class Disk {
         forEachFile(
                 path,
                 root,
-                (_, file) -> {
-                    if (isRecent(file.modified)) {
-                        file.losePower(chance, losesAllUnsynced);
-                    }
-                });
+                (_, file) -> file.losePower(chance, losesAllUnsynced, !isRecent(file.modified)));
     }
 
     private boolean isRecent(long time) {
@@ -326,7 +322,12 @@ public final class Disk {
     }
 
     void sync(Path name, Inode inode) throws IOException {
-        beforeChange(DiskOperation.SYNC, name);
+        try {
+            beforeChange(DiskOperation.SYNC, name);
+        } catch (IOException e) {
+            inode.failSync(chance);
+            throw e;
+        }
         long start = world.now();
         Runnable completion = inode.beginSync();
         world.sleep(chance.nextLong(100 * MICRO, syncNanosMax));

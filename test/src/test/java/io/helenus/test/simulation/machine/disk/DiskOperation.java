@@ -20,7 +20,7 @@ public enum DiskOperation {
     RENAME,
     DELETE,
 
-    /// If an fsync fails, the data stays in the page cache, and a later one may succeed.
+    /// If an fsync fails, its pages stay readable, but a later one succeeds without writing them.
     SYNC;
 
     /// Whether it leaves both the page cache and the device unchanged.

@@ -24,6 +24,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.FileAttributeView;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.spi.FileSystemProvider;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -207,8 +208,13 @@ public final class SimulatedFileSystem extends FileSystemProvider {
     }
 
     @Override
-    public void setAttribute(Path path, String attribute, Object value, LinkOption... options) {
-        throw new UnsupportedOperationException(attribute);
+    public void setAttribute(Path path, String attribute, Object value, LinkOption... options)
+            throws IOException {
+        if (!attribute.equals("lastModifiedTime")) {
+            throw new UnsupportedOperationException(attribute);
+        }
+        toRead(DiskOperation.STAT, path).get(path).modified =
+                World.timeOf(((FileTime) value).toInstant());
     }
 
     @Override

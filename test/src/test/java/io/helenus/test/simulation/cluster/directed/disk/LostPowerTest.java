@@ -186,6 +186,7 @@ final class LostPowerTest {
     }
 
     private static void start(Script script, Variant variant) {
+        script.usePeriodicCommitLog();
         script.version =
                 _ ->
                         switch (variant) {
@@ -239,6 +240,8 @@ final class LostPowerTest {
         }
         var _ = script.topology.beginDecommission(leaving);
         cutPowerWhen(script, () -> !leaving.isMember());
+        // Otherwise the node would copy the lost rows from the other replicas.
+        script.nodes().forEach(script.faults::failRemoteReads);
     }
 
     private static void cutPowerWhen(Script script, BooleanSupplier moment) {

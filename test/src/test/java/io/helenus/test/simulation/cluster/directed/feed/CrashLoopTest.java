@@ -121,7 +121,7 @@ final class CrashLoopTest {
     @CsvSource({"1, 0", "1, 30", "60, 25"})
     void aWriteFollowsACommitThatNoReplicaHasAcknowledged(
             int idleSeconds, int backSeconds, Script script) {
-        script.settings.put("commitlog_sync", "periodic");
+        script.usePeriodicCommitLog();
         script.disableHints();
         script.start(3, TABLE);
         SimulatedNode fast = script.node(0);

@@ -164,6 +164,7 @@ final class FeedRecoveryTest {
     /// No request touches the partition again, so only the hold can bring the decided LWT into the feed.
     @Test
     void holdsSurviveAPowerLoss(Script script) {
+        script.usePeriodicCommitLog();
         script.settings.put("hinted_handoff_enabled", "false");
         script.start(4, TABLE);
         script.acceptWithoutCommit(script.topology.nonReplica(7), "fed", 7);

@@ -70,6 +70,7 @@ final class FeedRewindTest {
 
     @Test
     void anUnwrittenEventSurvivesARestart(Script script) {
+        script.usePeriodicCommitLog();
         Object position = readAndSetBack(script, 200);
         useFeed(script);
         for (int restart = 0; restart < 2; restart++) {

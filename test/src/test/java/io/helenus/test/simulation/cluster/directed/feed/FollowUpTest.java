@@ -120,6 +120,7 @@ final class FollowUpTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
     void anAcknowledgedTruncationHasOneEventAfterAPowerLoss(int nodes, Script script) {
+        script.usePeriodicCommitLog();
         script.start(nodes, FED);
         script.execute(QUORUM, "TRUNCATE fed");
         script.nodes().forEach(SimulatedNode::losePower);
@@ -131,6 +132,7 @@ final class FollowUpTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void theEventOfAnImportSurvivesAPowerLoss(boolean isFileDamaged, Script script) {
+        script.usePeriodicCommitLog();
         script.start(1, FED);
         script.insert(script.node(0), ALL, 1);
         importRows(script);

@@ -27,6 +27,7 @@ final class ItemRestoreTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aRestoreOutlivesItsCoordinator(boolean returnsAtOnce, Script script) {
+        script.usePeriodicCommitLog();
         Items items = start(script, script.world.newDisk("store"));
         Object moment = recovery(items, "items").raw("LatestRestorableDateTime");
         script.sleep(SECOND);

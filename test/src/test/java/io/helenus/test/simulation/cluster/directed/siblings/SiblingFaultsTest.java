@@ -160,23 +160,20 @@ final class SiblingFaultsTest {
 
     @Test
     void aLeaderThatLosesItsCommitLogTailDoesNotCoverTheLostVersion(Script script) {
-        script.settings.put("commitlog_sync", "periodic");
+        script.usePeriodicCommitLog();
         start(script);
         SimulatedNode leader = replicas.getFirst();
         write(leader, ALL, "a", null);
         script.postAll("/v1/flush");
-        // A power loss keeps a random part of what is not synced.
-        for (int tries = 0; ; tries++) {
-            assertThat(tries).isLessThan(20);
-            write(leader, ALL, "b", null);
-            leader.losePower();
+        write(leader, ALL, "b", null);
+        leader.disk.loseAllUnsynced();
+        leader.losePower();
+        try (var _ = script.faults.failRemoteReads(leader)) {
             script.startAll();
-            if (read(leader, ONE).siblings() == 1 + tries) {
-                break;
-            }
+            assertThat(read(leader, ONE).items()).containsExactly("a");
+            write(leader, ALL, "c", null);
+            write(leader, ALL, "d", read(leader, ONE).context());
         }
-        write(leader, ALL, "c", null);
-        write(leader, ALL, "d", read(leader, ONE).context());
         assertThat(read(leader, ALL).items()).containsExactly("b", "d");
     }
 

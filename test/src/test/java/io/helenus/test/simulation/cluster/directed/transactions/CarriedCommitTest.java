@@ -37,6 +37,7 @@ final class CarriedCommitTest {
 
     /// @return the coordinator, whose acceptors cover the next promise
     private SimulatedNode start(Script script, int nodes) {
+        script.usePeriodicCommitLog();
         script.disableHints();
         script.start(nodes, createTable("x"));
         RoundTripsTest.separate(script, ROUND_TRIP);
@@ -153,6 +154,7 @@ final class CarriedCommitTest {
 
     @Test
     void theOnlyReplicaFsyncsATransactionalWriteOnce(Script script) {
+        script.usePeriodicCommitLog();
         script.start(1, createTable("x") + FULL);
         script.execute(QUORUM, append("x", 1, 1));
         long before = fsyncs(script);

@@ -102,6 +102,7 @@ final class EarlyCommitTest {
 
     @Test
     void aCommitThatOnlyOneReplicaHasIsFinishedAfterAPowerLoss(Script script) {
+        script.usePeriodicCommitLog();
         script.start(3, createTable("x") + FULL);
         RoundTripsTest.separate(script, 10 * MILLI);
         SimulatedNode node = writeTwice(script);

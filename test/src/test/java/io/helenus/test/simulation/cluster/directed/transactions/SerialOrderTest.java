@@ -113,8 +113,9 @@ final class SerialOrderTest {
             script.execute(coordinator, ALL, append("x", 0, 1) + " IF last != 9");
         }
         try (var _ =
-                script.faults.drop(
-                        frame -> frame.verb() == Verb.PAXOS && frame.payloadBytes() > 2_000)) {
+                script.faults.drop(frame ->
+                        (frame.verb() == Verb.PAXOS || frame.verb() == Verb.EARLY_COMMIT)
+                                && frame.payloadBytes() > 2_000)) {
             String write =
                     "UPDATE x SET last = 2, l = [%s0] WHERE p = 0 AND c = 0 IF last = 1"
                             .formatted("0, ".repeat(100));

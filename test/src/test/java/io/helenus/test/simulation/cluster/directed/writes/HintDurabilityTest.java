@@ -95,9 +95,9 @@ final class HintDurabilityTest {
         assertThat(script.get(holder, "/v1/hints").items("pending")).hasSize(2);
     }
 
-    /// In `group` mode each write waits for its own fsync, so most of a page of hints times out.
+    /// With an fsync for each, most of a page of hints would time out.
     @ParameterizedTest
-    @CsvSource({"periodic, 5", "group, 100"})
+    @CsvSource({"periodic, 5", "group, 5"})
     void hintsForOnePartitionWithAViewAreReplayedPromptly(
             String syncMode, int secondsMax, Script script) {
         script.settings.put("commitlog_sync", syncMode);

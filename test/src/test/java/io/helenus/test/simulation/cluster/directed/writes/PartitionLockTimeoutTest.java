@@ -25,7 +25,7 @@ final class PartitionLockTimeoutTest {
             delimiter = '|',
             value = {
                 "UPDATE t SET v = 1 WHERE k = 0 AND c = ? IF EXISTS | CAS",
-                "UPDATE t SET v = 1, l[0] = 1 WHERE k = 0 AND c = ? | SIMPLE"
+                "UPDATE t SET v = 1, l[0] = 1 WHERE k = 0 AND c IN (0, ?) | SIMPLE"
             })
     void waitingRequestsTimeOutAndAreNeverApplied(String update, String writeType, Script script) {
         script.shortenTimeouts();
@@ -33,7 +33,9 @@ final class PartitionLockTimeoutTest {
         for (int c = 0; c < REQUESTS; c++) {
             script.execute(ALL, "INSERT INTO t (k, c, v, l) VALUES (0, ?, 0, [0])", c);
         }
-        try (var _ = script.faults.drop(Verb.WRITE)) {
+        try (var _ =
+                script.faults.drop(frame ->
+                        frame.isRequest(Verb.WRITE) || frame.isRequest(Verb.EARLY_COMMIT))) {
             var requests =
                     IntStream.range(0, REQUESTS)
                             .mapToObj(c ->

@@ -58,6 +58,7 @@ final class RestartTest {
     /// The commit log is periodic, so the acceptor has to fsync the proposal itself before it responds.
     @Test
     void anAcceptedProposalSurvivesAPowerCut(Script script) {
+        script.usePeriodicCommitLog();
         script.start(3);
         Acceptor acceptor = new Acceptor(script, script.node(1));
         for (int k = 0; k < ROUNDS; k++) {
@@ -75,6 +76,7 @@ final class RestartTest {
     /// second one. After a power cut it must still reject the proposal of the first proposer.
     @Test
     void aPromiseSurvivesAPowerCut(Script script) {
+        script.usePeriodicCommitLog();
         script.start(3);
         Acceptor acceptor = new Acceptor(script, script.node(1));
         for (int k = 0; k < ROUNDS; k++) {
@@ -107,8 +109,8 @@ final class RestartTest {
                         0,
                         "",
                         "replication/paxos/PaxosAcceptor.java",
-                        "storage.writeForced(table, mutation, 0, length, this)",
-                        "storage.write(table, mutation, 0, length, this)"),
+                        "ask(payload, Durability.DURABLE, asker);",
+                        "ask(payload, Durability.LOGGED, asker);"),
                 "the accepted proposal",
                 getClass(),
                 "anAcceptedProposalSurvivesAPowerCut");
@@ -211,6 +213,7 @@ final class RestartTest {
 
     @Test
     void aWriteAtAnySurvivesThePowerLossOfItsCoordinator(Script script) {
+        script.usePeriodicCommitLog();
         script.start(3);
         script.topology.alter(1);
         SimulatedNode coordinator = script.topology.nonReplica(0);

@@ -65,7 +65,10 @@ final class StalledReplicaTest {
     }
 
     private static int storedRows(Script script) {
-        return script.execute(script.node(0), ONE, "SELECT c FROM t WHERE k = 0 AND c >= 0").size();
+        try (var _ = script.faults.failRemoteReads(script.node(0))) {
+            return script.execute(script.node(0), ONE, "SELECT c FROM t WHERE k = 0 AND c >= 0")
+                    .size();
+        }
     }
 
     @ParameterizedTest

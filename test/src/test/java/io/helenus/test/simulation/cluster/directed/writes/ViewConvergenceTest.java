@@ -339,6 +339,9 @@ final class ViewConvergenceTest {
                 script.execute(script.topology.replicas(k).getFirst(), ONE, SET_G, k % GROUPS, k);
             }
             script.sleep(3_000 * MILLI); // the view updates time out
+            for (SimulatedNode node : script.nodes()) { // makes any batchlog removal durable
+                script.inside(node, () -> node.node().storage().syncLog().join());
+            }
             script.nodes().forEach(SimulatedNode::losePower);
         }
         script.startAll();

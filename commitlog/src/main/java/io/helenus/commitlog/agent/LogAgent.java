@@ -1,4 +1,4 @@
-package io.helenus.commitlog;
+package io.helenus.commitlog.agent;
 
 /// A background job of the commit log that does a unit of work on each call. The caller supplies the thread:
 /// [LogAgentRunner] in production, or the test itself.

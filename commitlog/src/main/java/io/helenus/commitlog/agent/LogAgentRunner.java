@@ -1,4 +1,4 @@
-package io.helenus.commitlog;
+package io.helenus.commitlog.agent;
 
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.locks.LockSupport;
@@ -52,7 +52,7 @@ public final class LogAgentRunner implements AutoCloseable {
         try {
             return agent.doWork(nanoClock.getAsLong());
         } catch (RuntimeException | Error e) {
-            Syncer.reportUncaught(e);
+            thread.getUncaughtExceptionHandler().uncaughtException(thread, e);
             return agent.doWorkFailed(e);
         }
     }

@@ -1,0 +1,35 @@
+package io.helenus.commitlog.files;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+
+/// Bytes that an earlier process has written to a file, and that may exist only in the page cache.
+public record UnsyncedRange(Path path, long from, long to) {
+    private static final int CHUNK_BYTES = 256 << 10;
+
+    /// Writes the bytes again before it syncs them. After a failed fsync, Linux keeps the pages but marks them clean, so
+    /// another fsync alone would succeed without writing them.
+    public void makeDurable(LogFiles files) throws IOException {
+        ByteBuffer chunk = ByteBuffer.allocate((int) Math.min(CHUNK_BYTES, to - from));
+        try (LogFile file = files.openForWrite(path)) {
+            long at = from;
+            while (at < to) {
+                int read = file.read(chunk.clear().limit((int) Math.min(CHUNK_BYTES, to - at)), at);
+                if (read < 0) {
+                    throw new EOFException(path + " has been truncated while it was read");
+                }
+                try {
+                    file.write(chunk.flip(), at);
+                } catch (IOException _) {
+                    // An overwrite needs space on a copy-on-write volume, and a node has to start
+                    // on a full one.
+                    break;
+                }
+                at += read;
+            }
+            file.force();
+        }
+    }
+}
