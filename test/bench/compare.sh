@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Server CPU per operation on one node: Apache Cassandra 5.0 in each profile, then Helenus. Each server is started once
-# for all workloads, on an empty directory, with the same heap. Both fsync their commit logs every ten seconds.
+# for all workloads, on an empty directory, with the same heap. Helenus syncs each write, and Cassandra every ten seconds.
 #
 #   test/bench/compare.sh [--only WORKLOAD,...] [--profiles default,latest] [--rounds N] [--rows N] [--heap SIZE]
 #                         [--warmup SECONDS] [--max-warmup SECONDS] [--seconds N] [--flushes N] [--partitions N]
@@ -16,7 +16,7 @@
 #
 # A warm-up lasts from --warmup (20) to --max-warmup (90), until the JIT compiler is idle; --seconds (30) are measured.
 # Server CPU is user and system time, with flushes, compactions and garbage collection, but without the JIT compiler's
-# threads. A result is "not warm" if those took over a tenth of the CPU time. Only Helenus fsyncs each LWT.
+# threads. A result is "not warm" if those took over a tenth of the CPU time.
 # Helenus must finish --flushes (2) while its writes are measured, so memtable_space is 256 MiB unless --set changes it.
 # --profiles '' measures Helenus alone. Results are appended to DIR, and the tables show the medians of all that it holds.
 # Exits with 1 if a request to Helenus failed, a value was wrong, or there were too few flushes.

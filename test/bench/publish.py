@@ -2,6 +2,8 @@
 """Generates the figures of the project's README.md and of the benchmark page from results.json.
 
     publish.py DIR        first replaces results.json by the results of "all.sh --results DIR published"
+    publish.py --durability DIR
+                          first replaces durability.json by the results of "durability.sh --results DIR"
     publish.py            only generates the figures
     publish.py --check    writes nothing, and exits with 1 if a page or the chart is outdated
 
@@ -13,11 +15,13 @@ import json
 import re
 import statistics
 import sys
-from collections.abc import Callable, Iterable
+from collections.abc import Callable
 from pathlib import Path
 
+import durability
 from collect import Results, collect
 from draw import picture
+from markdown_tables import number, table
 from sizing import Cluster, clusters
 
 HERE = Path(__file__).resolve().parent
@@ -121,15 +125,6 @@ DENSITY_LOADS = {"large": "overwrites of 32 KiB", "small": "overwrites of 100 by
                  "upgrade": "splitting one file of 1.2"}
 DENSITY_SERVERS = {"helenus": "Helenus", "baseline": "Helenus 1.2", "cassandra-default": "Cassandra",
                    "cassandra-latest": "Cassandra, `latest`", "cassandra-leveled": "Cassandra, leveled"}
-
-
-def number(value: float) -> str:
-    return f"{value:,.0f}" if value >= 9.95 else f"{value:.1f}"
-
-
-def table(header: Iterable[str], rows: Iterable[Iterable[object]]) -> str:
-    lines = ["| " + " | ".join(map(str, cells)) + " |" for cells in (header, *rows)]
-    return "\n".join([lines[0], "|---|" + "--:|" * (lines[0].count("|") - 2), *lines[1:]])
 
 
 def pair(servers: Results) -> tuple[Results, Results]:
@@ -287,11 +282,16 @@ def start(results: Results) -> str:
             " {mebibytes:.0f} MiB of memory.".format(**results["start"]))
 
 
+def durable(part: Callable[[Results], str]) -> Callable[[Results], str]:
+    return lambda _: part(json.loads((HERE / "durability.json").read_text(encoding="utf-8")))
+
+
 PARTS: dict[str, Callable[[Results], str]] = {
     "run": run, "summary": summary, "shapes": shapes, "warm-medians": warm_medians,
     "medians-by-kind": medians_by_kind, "traffic": traffic, "windows": windows, "texts": texts,
     "density": density, "cluster": cluster, "savings": savings, "cluster-parts": cluster_parts,
-    "latency": latency, "start": start,
+    "latency": latency, "start": start, "durable-cpu": durable(durability.cpu_table),
+    "durable-device": durable(durability.device_table), "durable-latency": durable(durability.latency_table),
 }
 
 
@@ -311,11 +311,16 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawTextHelpFormatter)
     action = parser.add_mutually_exclusive_group()
     action.add_argument("directory", nargs="?", type=Path, metavar="DIR")
+    action.add_argument("--durability", type=Path, metavar="DIR")
     action.add_argument("--check", action="store_true")
     options = parser.parse_args()
     stored = HERE / "results.json"
     if options.directory:
         stored.write_text(json.dumps(collect(options.directory), indent=1) + "\n", encoding="utf-8")
+    if options.durability:
+        if not (measured := durability.summarize(options.durability)):
+            sys.exit(f"{options.durability} has no results of durability.sh")
+        (HERE / "durability.json").write_text(json.dumps(measured, indent=1) + "\n", encoding="utf-8")
     for file, text in generated_files(json.loads(stored.read_text(encoding="utf-8"))).items():
         if not options.check:
             file.write_text(text, encoding="utf-8")

@@ -5,7 +5,8 @@
 #   test/bench/shapes.sh [OPTION VALUE]...
 #
 #   --servers NAME,...    those to start: helenus (this checkout), baseline, cassandra, and cassandra-default or
-#                         cassandra-latest, which name their profile; default: helenus,cassandra
+#                         cassandra-latest, which name their profile; default: helenus,cassandra. The suffix -periodic or
+#                         -batch sets a server's commitlog_sync
 #   --baseline RELEASE    a release (1.1), a commit or a built checkout
 #   --profile NAME        of the server named cassandra (latest). Cassandra always uses Paxos v2
 #   --nodes N             of each server: 1 (default) to 3, all of them replicas
@@ -18,6 +19,8 @@
 #                         size, except for scan-30-rows and ann-4000
 #   --queue KIND          instead of the shapes, passes --jobs (1000000) through one partition, in steps of --batch (20).
 #                         KIND is their deletion: range, slice or rows. By default on three nodes of helenus
+#   --record FILE         appends each round to FILE as JSON, with its latency and the device's syncs and bytes, and checks
+#                         no target. The servers' data must be on the device of $TMPDIR
 #   --serve FILE          only starts the servers, describes them in FILE, and keeps them until it is interrupted
 #   --attach FILE         also measures running servers, and by default starts none. They keep their tables between runs.
 #                         FILE has a line "NAME HOST,... PID,..." for each, followed for Cassandra by "JMX_PORT,..."
@@ -39,21 +42,25 @@ cd "${BASH_SOURCE[0]%/*}/../.."
 . test/bench/side-by-side.sh
 
 servers='' baseline=1.1 profile=latest nodes='' heap='' shapes='' warmup=3 cassandra_warmup='' seconds=3 rounds=2
-cache='' queue='' jobs=1000000 batch=20 serve='' attach=''
+cache='' queue='' jobs=1000000 batch=20 serve='' attach='' record=''
 take_options 'servers baseline profile nodes heap shapes warmup cassandra-warmup seconds rounds cache queue jobs batch first-address' \
-  'serve attach peer' "$@"
+  'serve attach record peer' "$@"
 if [ -n "$queue" ]; then usual_servers=helenus usual_nodes=3; else usual_servers=helenus,cassandra usual_nodes=1; fi
 [ -n "$servers$attach" ] || servers=$usual_servers
 nodes=${nodes:-$usual_nodes}
 if [ "$nodes" = 1 ]; then heap=${heap:-4G}; else heap=${heap:-1536M}; fi
 [[ $nodes == [123] ]] || { echo "--nodes is $nodes, must be 1, 2 or 3" >&2; exit 2; }
-[[ $servers =~ ^((helenus|baseline|cassandra(-default|-latest)?)(,|$))*$ ]] || { echo "Unknown server in $servers" >&2; exit 2; }
+[[ $servers =~ ^((helenus|baseline|cassandra(-default|-latest)?)(-periodic|-batch)?(,|$))*$ ]] ||
+  { echo "Unknown server in $servers" >&2; exit 2; }
 
 for name in ${servers//,/ }; do
-  case $name in
-    cassandra) add_cassandra "$name" "$nodes" "$profile" 'paxos_variant: v2' ;;
-    cassandra-*) add_cassandra "$name" "$nodes" "${name#cassandra-}" 'paxos_variant: v2' ;;
-    *) add_helenus "$name" "$nodes" 1 ${cache:+--set "block_cache_size=${cache}MiB"} ;;
+  kind=$name sync='' yaml='paxos_variant: v2'
+  [[ $name != *-periodic && $name != *-batch ]] || kind=${name%-*} sync=${name##*-}
+  [ "$sync" != batch ] || yaml+=$'\ncommitlog_sync: batch\ncommitlog_sync_period: 0ms'
+  case $kind in
+    cassandra) add_cassandra "$name" "$nodes" "$profile" "$yaml" ;;
+    cassandra-*) add_cassandra "$name" "$nodes" "${kind#cassandra-}" "$yaml" ;;
+    *) add_helenus "$name" "$nodes" 1 ${cache:+--set "block_cache_size=${cache}MiB"} ${sync:+--set "commitlog_sync=$sync"} ;;
   esac
 done
 [ -z "$attach" ] || mapfile -t -O ${#descriptions[@]} descriptions <"$attach"
@@ -65,5 +72,5 @@ if [ -n "$serve" ]; then
   exit
 fi
 bench_program 512m shapes.ShapesBench --warmup "$warmup" --cassandra-warmup "${cassandra_warmup:-$warmup}" \
-  --seconds "$seconds" --rounds "$rounds" --jobs "$jobs" --batch "$batch" \
+  --seconds "$seconds" --rounds "$rounds" --jobs "$jobs" --batch "$batch" --directory "$work" ${record:+--record "$record"} \
   ${shapes:+--shapes "$shapes"} ${cache:+--cache "$cache"} ${queue:+--queue "$queue"} "${descriptions[@]}"

@@ -46,7 +46,7 @@ add_helenus() { # name, nodes, racks, options of "helenus server"
 }
 
 # The exit hook of servers.sh kills all of server_pids.
-add_cassandra() { # name, nodes, profile, a line for cassandra.yaml
+add_cassandra() { # name, nodes, profile, lines for cassandra.yaml
   local port=$((${PEER_JMX_PORT:-7301} + ${#server_pids[@]}))
   take_addresses
   server_nodes=0

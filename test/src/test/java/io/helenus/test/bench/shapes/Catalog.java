@@ -24,6 +24,7 @@ final class Catalog {
         new MapperShapes(this).define();
         new HistoryShapes(this).define();
         new ApplicationShapes(this).define();
+        new SyncShapes(this).define();
     }
 
     Collection<Shape> shapes() {

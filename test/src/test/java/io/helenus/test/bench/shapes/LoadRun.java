@@ -9,14 +9,27 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import org.HdrHistogram.ConcurrentHistogram;
+import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /// Sends the requests of a shape for some time, and counts the responses.
 final class LoadRun {
     private static final int ERRORS_MAX = 200;
+
+    /// Below the driver's limit for one connection.
+    private static final int STEADY_IN_FLIGHT_MAX = 1_000;
+
+    private interface Sender {
+        void send() throws IOException;
+    }
+
+    /// Of the successful requests, in nanoseconds.
+    final Histogram latencies = new ConcurrentHistogram(3);
 
     final AtomicLong successes = new AtomicLong();
     final AtomicLong errors = new AtomicLong();
@@ -38,18 +51,22 @@ final class LoadRun {
 
     /// Returns after the last response.
     ///
-    /// @param connections one for each client of a paced shape; the driver would use a single one
+    /// @param connections as many as [Shape#connections]
     static LoadRun run(
             Server server, Shape shape, List<PipelinedClient> connections, double seconds)
             throws InterruptedException {
         LoadRun run = new LoadRun(server, shape, seconds);
         for (int i = 0; i < shape.clients; i++) {
             int client = i;
-            if (shape.rate == 0) {
-                run.sendNext(client);
-            } else {
-                Thread.ofPlatform().start(() -> run.pace(client, connections.get(client)));
+            switch (shape.sending) {
+                case CLOSED_LOOP -> run.sendNext(client);
+                case PACED -> run.start(() -> run.pace(client, connections.get(client)));
+                case ALONE -> run.start(() -> run.sendAlone(connections.get(client)));
+                case STEADY -> run.start(run::sendSteadily);
             }
+        }
+        while (shape.background != null && !run.hasEnded()) {
+            shape.background.run();
         }
         run.running.await();
         return run;
@@ -75,34 +92,74 @@ final class LoadRun {
         return CompletableFuture.allOf();
     }
 
+    private boolean hasEnded() {
+        return System.nanoTime() - deadline >= 0 || errors.get() >= ERRORS_MAX;
+    }
+
     private void sendNext(int client) {
-        if (System.nanoTime() - deadline >= 0 || errors.get() >= ERRORS_MAX) {
+        if (hasEnded()) {
             running.countDown();
             return;
         }
+        long start = System.nanoTime();
         var _ =
                 send(server, shape, client)
                         .whenComplete((_, error) -> {
-                            count(error);
+                            count(start, error);
                             sendNext(client);
                         });
     }
 
-    private void pace(int client, PipelinedClient connection) {
-        try {
-            long start = System.nanoTime(); // of this thread, as a hundred take long to start
-            for (long due = pause(); due < nanos; due += pause()) {
-                LockSupport.parkNanos(start + due - System.nanoTime());
-                connection.executeAtQuorum(
-                        (BoundStatement)
-                                shape.requests.next(client, server.sequence.incrementAndGet()));
-                count(null);
-            }
-        } catch (IOException | RuntimeException e) {
-            count(e);
-        } finally {
-            running.countDown();
+    private void start(Sender sender) {
+        Thread.ofPlatform()
+                .start(() -> {
+                    try {
+                        sender.send();
+                    } catch (IOException | RuntimeException e) {
+                        countFailure(e);
+                    } finally {
+                        running.countDown();
+                    }
+                });
+    }
+
+    private void pace(int client, PipelinedClient connection) throws IOException {
+        long start = System.nanoTime(); // of this thread, as a hundred take long to start
+        for (long due = pause(); due < nanos; due += pause()) {
+            LockSupport.parkNanos(start + due - System.nanoTime());
+            execute(client, connection);
         }
+    }
+
+    private void sendAlone(PipelinedClient connection) throws IOException {
+        while (!hasEnded()) {
+            execute(0, connection);
+        }
+    }
+
+    private void execute(int client, PipelinedClient connection) throws IOException {
+        Statement<?> request = shape.requests.next(client, server.sequence.incrementAndGet());
+        long start = System.nanoTime();
+        connection.executeAtQuorum((BoundStatement) request);
+        count(start, null);
+    }
+
+    private void sendSteadily() {
+        Semaphore slots = new Semaphore(STEADY_IN_FLIGHT_MAX);
+        for (long next = System.nanoTime(); !hasEnded(); next += 1_000_000_000L / shape.rate) {
+            long due = next;
+            while (System.nanoTime() - due < 0) {
+                LockSupport.parkNanos(due - System.nanoTime());
+            }
+            slots.acquireUninterruptibly();
+            var _ =
+                    send(server, shape, 0)
+                            .whenComplete((_, error) -> {
+                                count(due, error);
+                                slots.release();
+                            });
+        }
+        slots.acquireUninterruptibly(STEADY_IN_FLIGHT_MAX);
     }
 
     private long pause() {
@@ -110,12 +167,17 @@ final class LoadRun {
                 (ThreadLocalRandom.current().nextExponential() * 1e9 * shape.clients / shape.rate);
     }
 
-    private void count(@Nullable Throwable error) {
+    private void count(long start, @Nullable Throwable error) {
         if (error == null) {
+            latencies.recordValue(System.nanoTime() - start);
             successes.incrementAndGet();
         } else {
-            lastError = error;
-            errors.incrementAndGet();
+            countFailure(error);
         }
+    }
+
+    private void countFailure(Throwable error) {
+        lastError = error;
+        errors.incrementAndGet();
     }
 }

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 
 /// Defines the shapes of tables with one row in each partition.
 final class RowShapes {
-    private static final String KEY_VALUE = "(k int PRIMARY KEY, v blob)";
+    static final String KEY_VALUE = "(k int PRIMARY KEY, v blob)";
     private static final String LARGE_VALUE = "(k int PRIMARY KEY, v blob, seen int)";
     private static final int TEXTS = 13;
     private static final int NUMBERS = 11;
@@ -57,24 +57,17 @@ final class RowShapes {
         Table table = loaded("kv", KEY_VALUE, keys, 100);
         Supplier<Statement<?>> read =
                 () -> server.bind("SELECT * FROM shapes.kv WHERE k=?", any(keys));
-        IntFunction<Statement<?>> write = n -> put(written.name(), n, 100);
+        IntFunction<Statement<?>> write = n -> server.put(written.name(), n, 100);
         catalog.read("read-128", table, 1, read).clients(128);
         catalog.write("write-128", written, write).clients(128);
         catalog.read("read", table, 1, read);
         catalog.write("write", written, write);
         catalog.read("paced-read", table, 1, read).paced(1_000);
         catalog.write("paced-write", written, write).paced(1_000);
-        catalog.add(
-                        new Shape(
-                                "paced-lwt",
-                                written,
-                                1,
-                                (_, n) ->
-                                        server.bind(
-                                                "INSERT INTO shapes.kv_written (k,v) VALUES (?,?) IF NOT EXISTS",
-                                                n,
-                                                bytes(100))))
-                .paced(200);
+        String conditional = "INSERT INTO shapes.kv_written (k,v) VALUES (?,?) IF NOT EXISTS";
+        Shape.Requests lwt = (_, n) -> server.bind(conditional, n, bytes(100));
+        catalog.add(new Shape("lwt", written, 1, lwt)).flushed(true).optional();
+        catalog.add(new Shape("paced-lwt", written, 1, lwt)).paced(200);
         catalog.read(
                 "unprepared-read",
                 table,
@@ -208,10 +201,10 @@ final class RowShapes {
                                     server.bind(
                                             "SELECT seen FROM " + table + " WHERE k=?", any(keys)))
                     .optional();
-            catalog.write(name + "-write", written, n -> put(written.name(), n, size));
+            catalog.write(name + "-write", written, n -> server.put(written.name(), n, size));
         }
         Table touched = Table.empty("touched", LARGE_VALUE);
-        Runnable fill = () -> server.executeAll(200, k -> put(touched.name(), k, 100_000));
+        Runnable fill = () -> server.executeAll(200, k -> server.put(touched.name(), k, 100_000));
         catalog.write(
                         "int-beside-100k-write",
                         touched,
@@ -291,11 +284,7 @@ final class RowShapes {
                 definition,
                 part ->
                         server.executeAll(
-                                perPart, i -> put(name, Table.SSTABLES * i + part, valueBytes)));
-    }
-
-    private BoundStatement put(String table, int key, int valueBytes) {
-        return server.bind(
-                "INSERT INTO shapes." + table + " (k,v) VALUES (?,?)", key, bytes(valueBytes));
+                                perPart,
+                                i -> server.put(name, Table.SSTABLES * i + part, valueBytes)));
     }
 }

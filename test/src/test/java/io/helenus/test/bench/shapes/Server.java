@@ -111,6 +111,14 @@ final class Server {
         return prepared.computeIfAbsent(cql, session::prepare).bind(values);
     }
 
+    /// An insert of a random value into a table with the columns `k` and `v`.
+    BoundStatement put(String table, int key, int valueBytes) {
+        return bind(
+                "INSERT INTO shapes." + table + " (k,v) VALUES (?,?)",
+                key,
+                Values.bytes(valueBytes));
+    }
+
     /// Runs idempotent writes. A cold Cassandra lets some time out, so it gets a second attempt.
     void executeAll(int count, IntFunction<Statement<?>> statements) {
         Deque<CompletableFuture<?>> inFlight = new ArrayDeque<>();

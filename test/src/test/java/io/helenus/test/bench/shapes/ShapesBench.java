@@ -2,6 +2,9 @@ package io.helenus.test.bench.shapes;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -50,6 +53,13 @@ final class ShapesBench implements Callable<Integer> {
     @Option(names = "--batch")
     private int batchJobs;
 
+    @Option(names = "--record")
+    private @Nullable Path record;
+
+    /// Where the servers keep their data.
+    @Option(names = "--directory")
+    private Path directory = Path.of("");
+
     @Parameters(arity = "1..*", paramLabel = "SERVER")
     private List<String> descriptions = new ArrayList<>();
 
@@ -89,7 +99,7 @@ final class ShapesBench implements Callable<Integer> {
         }
     }
 
-    private void runShapes(List<Server> servers) throws InterruptedException {
+    private void runShapes(List<Server> servers) throws IOException, InterruptedException {
         List<Catalog> catalogs =
                 servers.stream().map(server -> new Catalog(server, tableBytes())).toList();
         List<String> names =
@@ -102,6 +112,7 @@ final class ShapesBench implements Callable<Integer> {
             return;
         }
         catalogs.forEach(this::load); // side by side, six cold nodes on few cores time out
+        Device device = record == null ? null : new Device(directory);
         Scoreboard scores = new Scoreboard(servers.stream().map(server -> server.name).toList());
         for (int round = 1; round <= rounds; round++) {
             for (String name : names) {
@@ -109,11 +120,14 @@ final class ShapesBench implements Callable<Integer> {
                 for (Catalog catalog : round % 2 == 0 ? catalogs : catalogs.reversed()) {
                     Shape shape = catalog.named(name);
                     if (shape != null) {
-                        measure(catalog.server, shape, scores);
+                        measure(catalog.server, shape, device, scores);
                     }
                 }
             }
             System.out.printf("%nBest of %s round(s):%n%n%s%n", round, scores);
+        }
+        if (record != null) {
+            return;
         }
         for (Server other : servers.subList(1, servers.size())) {
             scores.ratios(other.name).ifPresent(ratios -> checkTargets(other, ratios));
@@ -147,7 +161,7 @@ final class ShapesBench implements Callable<Integer> {
                 catalog.server.name, TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - start));
     }
 
-    private void measure(Server server, Shape shape, Scoreboard scores)
+    private void measure(Server server, Shape shape, @Nullable Device device, Scoreboard scores)
             throws InterruptedException {
         String label = "%-31s %-10s ".formatted(shape.name, server.name);
         try {
@@ -156,9 +170,17 @@ final class ShapesBench implements Callable<Integer> {
                             server,
                             shape,
                             server.isCassandra() ? cassandraWarmup : warmup,
-                            seconds);
+                            seconds,
+                            device);
             scores.add(shape.name, server.name, result);
             System.out.println(label + result);
+            if (record != null) {
+                String line =
+                        "{\"shape\": \"%s\", \"server\": \"%s\", %s}\n"
+                                .formatted(shape.name, server.name, result.jsonMembers());
+                Files.writeString(
+                        record, line, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+            }
         } catch (IOException | RuntimeException e) {
             System.out.println(label + "failed: " + e);
             if (!server.isCassandra()) {

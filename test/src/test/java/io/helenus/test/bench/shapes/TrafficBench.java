@@ -151,7 +151,7 @@ final class TrafficBench implements Callable<Integer> {
         LoadRun.send(server, shape, 0).toCompletableFuture().join(); // prepares on this thread
         LoadRun.run(server, shape, List.of(), warmup);
         Counter before = count(server);
-        Measurement run = Measurement.measure(server, shape, List.of(), seconds);
+        Measurement run = Measurement.measure(server, shape, List.of(), seconds, null);
         Counter after = count(server);
         double idleBytes =
                 Objects.requireNonNull(idleBytesPerNano.get(server)) * (after.nanos - before.nanos);

@@ -3,8 +3,9 @@
 ///
 /// | classes | job |
 /// |---|---|
-/// | `RowShapes`, `PartitionShapes`, `IndexShapes`, `MapperShapes`, `HistoryShapes`, `ApplicationShapes` | define the tables and requests, in a `Catalog` |
+/// | `RowShapes`, `PartitionShapes`, `IndexShapes`, `MapperShapes`, `HistoryShapes`, `ApplicationShapes`, `SyncShapes` | define the tables and requests, in a `Catalog` |
 /// | `Server`, `Flusher`, `CpuTimes` | the session, flushes and CPU time of one node or cluster |
+/// | `Device` | the syncs and bytes that reach the disk |
 /// | `LoadRun`, `Measurement`, `Scoreboard` | apply the load, measure it, and compare the servers |
 /// | `QueueWorkload` | passes jobs through one partition |
 /// | `TrafficBench`, `TrafficShapes` | count the bytes between nodes, for `test/bench/traffic.sh` |
