@@ -67,7 +67,8 @@ step_prerequisites() {
   local missing=() name
   for name in shellcheck flake8 mypy golang-go golang-github-gocql-gocql-dev python3-cassandra python3-lz4 \
     python3-pytest qemu-user-static python3-yaml curl debootstrap iproute2 openssl util-linux chromium \
-    prometheus openjdk-17-jdk-headless python3-pexpect python3-pyte less xfsprogs; do
+    prometheus openjdk-17-jdk-headless python3-pexpect python3-pyte less xfsprogs e2fsprogs python3-boto3 \
+    gcc libc6-dev; do
     dpkg-query -W -f '${db:Status-Status}\n' "$name" 2>/dev/null | grep -qx installed || missing+=("$name")
   done
   if [ ${#missing[@]} -gt 0 ]; then
@@ -152,6 +153,7 @@ step_sweep() { in_spare_time test/simulate.sh sweep --sample 3; }
 extended_step whole-sweep 3600 'each operation with each fault at each point; the sweep finds injected bugs'
 step_whole_sweep() {
   in_spare_time test/simulate.sh sweep
+  in_spare_time test/simulate.sh sweep --operation writes --bug 'while its sync runs'
   in_spare_time test/simulate.sh sweep --operation truncate --bug 'committed TRUNCATE'
   in_spare_time test/simulate.sh sweep --operation start-up --fault eio --bug 'unopened view|missing file'
   in_spare_time test/simulate.sh sweep --operation import --bug 'load event of an import'

@@ -18,6 +18,7 @@ case $1 in
   1.0) revision=14c0540a ;;
   1.1) revision=54ac41bde ;;
   1.2) revision=11ece51ba ;;
+  1.3) revision=ec173564c ;;
   [1-9]*.*.*) revision=v$1 ;;
   [1-9]*.*) revision=v$1.0 ;;
   *) revision=$1 ;;

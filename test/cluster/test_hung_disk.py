@@ -67,8 +67,8 @@ class Ring:
             assert session.execute(read.format(key)).one()[0] == 1
 
 
-@pytest.fixture(scope="module")
-def ring() -> Iterator[Ring]:
+@pytest.fixture(scope="module", params=["batch", "periodic"])
+def ring(request: pytest.FixtureRequest) -> Iterator[Ring]:
     with workspace() as (work, cleanup):
         image, disk = work / "disk.img", work / NODES[-1]
         disk.mkdir()
@@ -77,6 +77,7 @@ def ring() -> Iterator[Ring]:
         run("mount", "-o", "loop", image, disk)
         cleanup.callback(run, "umount", disk)
         options = ["--seeds", NODES[0], *(f"--set={name}=20s" for name in TIMEOUTS)]
+        options.append(f"--set=commitlog_sync={request.param}")
         servers = [Server(cleanup, work, address).spawn(*options).ready() for address in NODES]
         sessions = []
         for address in NODES:

@@ -70,12 +70,13 @@ def stored_keys() -> Iterator[int]:
                 yield key
 
 
-@pytest.mark.parametrize("setting", [
-    "commitlog_access=mapped", "commitlog_access=memory_segment", "commitlog_sync=group",
-    f"{ENCRYPTION}.enabled=true"])
-def test_acknowledged_writes_survive(setting: str) -> None:
+@pytest.mark.parametrize(("mode", "setting"), [
+    ("batch", "commitlog_access=mapped"), ("group", "commitlog_access=memory_segment"),
+    ("periodic", "commitlog_access=mapped"), ("periodic", "commitlog_access=memory_segment"),
+    ("batch", f"{ENCRYPTION}.enabled=true"), ("periodic", f"{ENCRYPTION}.enabled=true")])
+def test_acknowledged_writes_survive(mode: str, setting: str) -> None:
     with workspace() as (work, cleanup):
-        options = ["--set=commitlog_segment_size=1MiB", f"--set={setting}"]
+        options = ["--set=commitlog_segment_size=1MiB", f"--set=commitlog_sync={mode}", f"--set={setting}"]
         if setting.startswith(ENCRYPTION):
             helenus("encryption", "keygen", work / "key")
             options.append(f"--set={ENCRYPTION}.key_file={work / 'key'}")

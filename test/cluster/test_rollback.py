@@ -77,7 +77,8 @@ def test_a_restored_node_recovers_every_kind_of_write() -> None:
         shutil.rmtree(data)
         (work / "copy").rename(data)
         nodes.command("restart", RESTORED)
-        wait_until("the catch-up", lambda: "caught up after the" in (data / "logs/helenus.log").read_text())
+        log = data / "logs/helenus.log"
+        wait_until("the catch-up", lambda: "caught up after a rollback" in log.read_text())
 
         kill(nodes, WITNESS)
         session = connect(nodes, ("later", "new-one"))
