@@ -112,5 +112,6 @@ nav:
       - reference/limits.md
       - reference/differences.md
       - reference/stability.md
+      - reference/changelog.md
       - reference/older-releases.md
       - reference/glossary.md
