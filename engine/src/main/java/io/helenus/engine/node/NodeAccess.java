@@ -28,7 +28,6 @@ import io.helenus.engine.server.admin.routes.TlsRoutes;
 import io.helenus.engine.server.audit.AuditLog;
 import io.helenus.engine.server.audit.AuditOptions;
 import io.helenus.engine.server.audit.AuditedRequests;
-import io.helenus.engine.server.authentication.AuthenticationOptions;
 import io.helenus.engine.server.authentication.Authenticator;
 import io.helenus.engine.server.authentication.AuthenticatorKind;
 import io.helenus.engine.server.authentication.LoginThrottle;
@@ -41,10 +40,8 @@ import io.helenus.engine.util.background.BackgroundTasks;
 import io.helenus.engine.util.clock.MonotonicClock;
 import io.helenus.engine.util.clock.WallClock;
 import io.helenus.engine.util.metrics.registry.MetricSnapshot;
-import io.helenus.engine.util.tls.TlsOptions;
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -241,9 +238,8 @@ final class NodeAccess implements NodeService {
         return new AuditedRequests(requests, auditLog, schema, wallMicros.getAsLong());
     }
 
-    /// Before the CQL port opens: warns if the node is open to its network, and tries once to set up the superuser.
+    /// Before the CQL port opens: tries once to set up the superuser.
     void prepareLogins() throws IOException {
-        warnIfOpen(options.settings().authentication());
         if (options.settings().authentication().isEnabled()) {
             SuperuserSetup setup =
                     new SuperuserSetup(
@@ -330,62 +326,6 @@ final class NodeAccess implements NodeService {
     private static InterruptedIOException interrupted() {
         Thread.currentThread().interrupt();
         return new InterruptedIOException("Interrupted while setting up the superuser");
-    }
-
-    private void warnIfOpen(AuthenticationOptions authentication) {
-        if (authentication.transitional()) {
-            LOG.warn(
-                    "auth_transitional_mode is true: a client with wrong credentials is admitted, and"
-                            + " permissions on data are not enforced");
-        }
-        List<String> exposed = exposedAddresses(options);
-        if (!authentication.isEnabled() && !exposed.isEmpty()) {
-            LOG.warn(
-                    "This node listens beyond loopback without authentication ({}): anybody who can"
-                            + " reach it can read, change and delete all data. Set authenticator, or run"
-                            + " `helenus security init`",
-                    String.join(", ", exposed));
-        }
-        if (authentication.isEnabled()
-                && options.settings().storagePort() != 0
-                && admitsAnyNode(
-                        options.settings().listenAddress(), options.settings().internodeTls())) {
-            LOG.warn(
-                    "Clients must log in, but nodes are not authenticated: anybody who can reach"
-                            + " storage_port on {} can join the cluster and bypass all permissions."
-                            + " Set internode_encryption: all, optional: false and require_client_auth:"
-                            + " true in server_encryption_options",
-                    options.settings().listenAddress().getHostAddress());
-        }
-    }
-
-    /// Whether a process on another machine can act as a node without a certificate.
-    static boolean admitsAnyNode(InetAddress listenAddress, TlsOptions internode) {
-        return !listenAddress.isLoopbackAddress()
-                && !(internode.isRequired()
-                        && internode.clientAuth() == TlsOptions.ClientAuth.REQUIRED);
-    }
-
-    /// The settings that make the node listen beyond loopback, each with its address.
-    static List<String> exposedAddresses(NodeOptions options) {
-        List<String> exposed = new ArrayList<>();
-        addIfExposed(exposed, "rpc_address", options.nativeAddress());
-        addIfExposed(exposed, "admin_address", options.settings().adminAddress().orElse(null));
-        if (options.settings().storagePort() != 0) {
-            addIfExposed(
-                    exposed,
-                    "listen_address",
-                    new InetSocketAddress(
-                            options.settings().listenAddress(), options.settings().storagePort()));
-        }
-        return exposed;
-    }
-
-    private static void addIfExposed(
-            List<String> exposed, String setting, @Nullable InetSocketAddress socket) {
-        if (socket != null && !socket.getAddress().isLoopbackAddress()) {
-            exposed.add(setting + " " + socket.getAddress().getHostAddress());
-        }
     }
 
     @Override
