@@ -22,7 +22,7 @@ final class OidcSettings {
     private final Setting<List<String>> groupRoles =
             Setting.of("oidc.group_roles", ValueKind.textLists(), List.of());
     private final Setting<Boolean> closeOnExpiry =
-            Setting.of("oidc.close_on_expiry", ValueKind.booleans(), false);
+            Setting.of("oidc.close_on_expiry", ValueKind.booleans(), true);
     private final Setting<Optional<Path>> jwksFile =
             Setting.of("oidc.jwks_file", ValueKind.optionalFiles(), Optional.empty());
     private final Setting<Optional<Path>> caFile =
