@@ -7,7 +7,8 @@ import io.helenus.engine.server.authentication.AuthenticatorKind;
 import java.util.List;
 import java.util.Locale;
 
-/// The settings that say which of a role's permissions and restrictions a node enforces.
+/// The settings that say which of a role's permissions and restrictions a node enforces. With an authenticator it
+/// enforces all of them, unless a setting says otherwise.
 final class AuthorizationSettings {
     private static final String CLASS_NAME = ".class_name";
     private static final String ALLOW_ALL = "AllowAll";
@@ -28,7 +29,7 @@ final class AuthorizationSettings {
                 Setting.of(
                         "cidr_authorizer.parameters.cidr_authorizer_mode",
                         new ValueKind<>((text, _) -> cidrMode(text), CidrMode::name, false),
-                        CidrMode.MONITOR);
+                        CidrMode.ENFORCE);
         cidrSuperusers =
                 Setting.of(
                         "cidr_authorizer.parameters.cidr_checks_for_superusers",
@@ -37,13 +38,23 @@ final class AuthorizationSettings {
     }
 
     private static Setting<String> authorizer(String section, String suffix) {
-        return className(section + CLASS_NAME, List.of(ALLOW_ALL + suffix, ENFORCING + suffix));
+        return Setting.derived(
+                section + CLASS_NAME,
+                classNames(List.of(ALLOW_ALL + suffix, ENFORCING + suffix)),
+                values ->
+                        Setting.AUTHENTICATION.options(values).isEnabled()
+                                ? ENFORCING + suffix
+                                : ALLOW_ALL + suffix);
     }
 
     /// Declares a setting that names a class of Cassandra's package `auth`.
     ///
     /// @param classes without their package; the first is the default
     static Setting<String> className(String name, List<String> classes) {
+        return Setting.of(name, classNames(classes), classes.getFirst());
+    }
+
+    private static ValueKind<String> classNames(List<String> classes) {
         ValueKind.Reader<String> reader =
                 (text, _) -> {
                     for (String known : classes) {
@@ -53,7 +64,7 @@ final class AuthorizationSettings {
                     }
                     throw new InvalidValueException(String.join(" or ", classes));
                 };
-        return Setting.of(name, new ValueKind<>(reader, text -> text, false), classes.getFirst());
+        return new ValueKind<>(reader, text -> text, false);
     }
 
     private static CidrMode cidrMode(String text) throws InvalidValueException {
