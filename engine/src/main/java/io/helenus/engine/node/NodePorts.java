@@ -32,7 +32,6 @@ final class NodePorts {
             throws IOException {
         this.options = options;
         loops = new NodeLoops(options.transport(), environment.nanoTime());
-        monitoring = new NodeMonitoring(options);
         tls =
                 parts.add(
                         RESOURCES,
@@ -41,6 +40,7 @@ final class NodePorts {
                                 options.settings().clientTls(),
                                 options.settings().internodeTls(),
                                 environment));
+        monitoring = new NodeMonitoring(options, tls.clientPort("metrics_port"));
     }
 
     NodeLoops loops() {
@@ -55,7 +55,8 @@ final class NodePorts {
         return tls;
     }
 
-    /// Creates the client ports, if the node is to have any. They do not listen yet.
+    /// Creates the client ports, if the node is to have any. They do not listen yet. The metrics port starts to
+    /// check logins.
     void createClients(
             OpenedNode opened,
             NodeAccess access,
@@ -63,6 +64,7 @@ final class NodePorts {
             ServiceLevelScheduler scheduler,
             StatementStatistics statements,
             @Nullable DynamoServer dynamo) {
+        monitoring.checkLoginsWith(access.adminGuard());
         InetSocketAddress address = options.nativeAddress();
         if (address != null || dynamo != null) {
             clients =

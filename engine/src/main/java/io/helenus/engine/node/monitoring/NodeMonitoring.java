@@ -3,16 +3,24 @@ package io.helenus.engine.node.monitoring;
 import io.helenus.engine.config.Settings;
 import io.helenus.engine.node.options.NodeOptions;
 import io.helenus.engine.node.threads.NodeThreads;
+import io.helenus.engine.server.admin.AdminException;
+import io.helenus.engine.server.admin.AdminGuard;
+import io.helenus.engine.server.admin.ScrapeGuard;
 import io.helenus.engine.server.monitoring.MetricsServer;
 import io.helenus.engine.server.monitoring.Readiness;
 import io.helenus.engine.server.monitoring.sources.JvmSource;
 import io.helenus.engine.util.budget.RequestBudget;
 import io.helenus.engine.util.metrics.registry.MetricRegistry;
 import io.helenus.engine.util.metrics.registry.MetricSnapshot;
+import io.helenus.engine.util.tls.TlsServer;
+import io.netty.channel.Channel;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -34,13 +42,16 @@ public final class NodeMonitoring implements MetricsServer.Source, AutoCloseable
 
     private final NodeOptions options;
     private final Settings settings;
+    private final TlsServer tls;
+    private volatile @Nullable ScrapeGuard guard;
     private volatile @Nullable Attached attached;
     private volatile boolean isStopping;
     private @Nullable ThreadPoolExecutor scraper;
     private @Nullable MetricsServer server;
 
-    public NodeMonitoring(NodeOptions options) {
+    public NodeMonitoring(NodeOptions options, TlsServer tls) {
         this.options = options;
+        this.tls = tls;
         settings = options.settings();
     }
 
@@ -66,6 +77,7 @@ public final class NodeMonitoring implements MetricsServer.Source, AutoCloseable
                     MetricsServer.start(
                             address,
                             options.transport().transport(),
+                            tls,
                             NodeThreads.factory("helenus-metrics-loop"),
                             pool,
                             CONNECTION_DEADLINE,
@@ -79,6 +91,25 @@ public final class NodeMonitoring implements MetricsServer.Source, AutoCloseable
                     "{}. The node runs without /metrics and /health; set metrics_port to a free port, or start_metrics to false",
                     e.getMessage());
         }
+    }
+
+    /// Until this is called, a scrape that needs a login is refused.
+    public void checkLoginsWith(AdminGuard adminGuard) {
+        guard = new ScrapeGuard(adminGuard);
+    }
+
+    @Override
+    public boolean trusts(InetAddress client) {
+        return client.isLoopbackAddress() || !settings.authentication().isRequired();
+    }
+
+    @Override
+    public CompletionStage<Void> admit(Channel channel, @Nullable String authorization) {
+        ScrapeGuard logins = guard;
+        return logins == null
+                ? CompletableFuture.failedStage(
+                        new AdminException(AdminException.Reason.UNAVAILABLE, "not ready"))
+                : logins.admit(channel, authorization);
     }
 
     /// Starts to export the node's metrics, once its services exist.

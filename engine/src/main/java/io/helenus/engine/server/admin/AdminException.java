@@ -29,6 +29,8 @@ public final class AdminException extends RuntimeException {
         CONFLICT(409),
         /// It is well-formed, and this node cannot do it.
         UNSUPPORTED(501),
+        /// The node is starting, stopping or overloaded.
+        UNAVAILABLE(503),
         /// The work failed.
         FAILED(500);
 
@@ -39,7 +41,7 @@ public final class AdminException extends RuntimeException {
         }
 
         /// Of HTTP.
-        int status() {
+        public int status() {
             return status;
         }
     }

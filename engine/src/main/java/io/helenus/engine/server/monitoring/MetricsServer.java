@@ -5,12 +5,15 @@ import io.helenus.engine.server.transport.IoTransport;
 import io.helenus.engine.util.budget.RequestBudget;
 import io.helenus.engine.util.http.HttpServer;
 import io.helenus.engine.util.metrics.registry.MetricSnapshot;
+import io.helenus.engine.util.tls.TlsServer;
 import io.netty.channel.Channel;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.SequencedSet;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Consumer;
@@ -31,6 +34,15 @@ public final class MetricsServer extends HttpServer {
         /// Why the node should get no client requests; null if it is ready. Must not block.
         @Nullable String unreadyReason();
 
+        /// Whether a client at this address gets the metrics, and the reason for not being ready, without a login.
+        boolean trusts(InetAddress client);
+
+        /// Checks the login of a scrape from any other address. Must not block.
+        ///
+        /// @param authorization the request's header of that name
+        /// @return fails with an [io.helenus.engine.server.admin.AdminException] if the scrape is refused
+        CompletionStage<Void> admit(Channel channel, @Nullable String authorization);
+
         /// Called on the scrape executor.
         MetricSnapshot snapshot();
 
@@ -41,7 +53,12 @@ public final class MetricsServer extends HttpServer {
     /// What the connections share.
     ///
     /// @param deadline after which a connection is closed, whatever its state
-    record Shared(Source source, Executor scraper, Duration deadline, ChannelLimit scrapes) {}
+    record Shared(
+            Source source,
+            TlsServer tls,
+            Executor scraper,
+            Duration deadline,
+            ChannelLimit scrapes) {}
 
     /// A bounded set of open channels. Confined to the event loop.
     static final class ChannelLimit {
@@ -79,12 +96,13 @@ public final class MetricsServer extends HttpServer {
     public static MetricsServer start(
             InetSocketAddress address,
             IoTransport transport,
+            TlsServer tls,
             ThreadFactory loopThread,
             Executor scraper,
             Duration deadline,
             Source source)
             throws IOException {
-        Shared shared = new Shared(source, scraper, deadline, new ChannelLimit(SCRAPES_MAX));
+        Shared shared = new Shared(source, tls, scraper, deadline, new ChannelLimit(SCRAPES_MAX));
         ChannelLimit connections = new ChannelLimit(CONNECTIONS_MAX);
         return new MetricsServer(
                 address,

@@ -22,7 +22,7 @@ public record Readiness(
         EpochFence fence,
         Supplier<@Nullable String> stopReason) {
 
-    /// Null if the node is ready. The texts name no files or addresses, as the port has no authentication.
+    /// Null if the node is ready. The texts name no files or addresses, as probes need no login.
     public @Nullable String unreadyReason() {
         if (stopReason.get() != null) {
             return "the node has stopped serving; see its log";

@@ -1,5 +1,8 @@
-/// The metrics port: `/metrics` for Prometheus, and the probes `/health/live` and `/health/ready`. Plain HTTP/1.1,
-/// read-only and without authentication. `tools/manual/operate/monitor.md` is the manual.
+/// The metrics port: `/metrics` for Prometheus, and the probes `/health/live` and `/health/ready`. Read-only HTTP/1.1,
+/// with the TLS of the client ports. `tools/manual/operate/monitor.md` is the manual.
+///
+/// If the node requires authentication, a client beyond loopback must pass
+/// [io.helenus.engine.server.admin.ScrapeGuard] to get `/metrics`, and the probes give it only their status.
 ///
 /// | class | role |
 /// |---|---|

@@ -4,10 +4,14 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.helenus.engine.server.admin.AdminException;
 import io.helenus.engine.server.transport.IoTransport;
 import io.helenus.engine.util.budget.RequestBudget;
 import io.helenus.engine.util.metrics.registry.Histogram;
 import io.helenus.engine.util.metrics.registry.MetricSnapshot;
+import io.helenus.engine.util.tls.TlsOptions;
+import io.helenus.engine.util.tls.TlsServer;
+import io.netty.channel.Channel;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -17,6 +21,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
@@ -31,6 +37,7 @@ final class MetricsServerTest {
     private static final String LIVE = "GET /health/live HTTP/1.1\r\n\r\n";
 
     private int extraSeries;
+    private boolean isTrusted = true;
 
     private final class Source implements MetricsServer.Source {
         private final RequestBudget budget = new RequestBudget(200_000, 150_000, System::nanoTime);
@@ -38,6 +45,19 @@ final class MetricsServerTest {
         @Override
         public RequestBudget budget() {
             return budget;
+        }
+
+        @Override
+        public boolean trusts(InetAddress client) {
+            return isTrusted;
+        }
+
+        @Override
+        public CompletionStage<Void> admit(Channel channel, @Nullable String authorization) {
+            return "Basic right".equals(authorization)
+                    ? CompletableFuture.runAsync(() -> {})
+                    : CompletableFuture.failedStage(
+                            new AdminException(AdminException.Reason.UNAUTHENTICATED, "refused"));
         }
 
         @Override
@@ -73,6 +93,7 @@ final class MetricsServerTest {
                 MetricsServer.start(
                         new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                         IoTransport.AUTO,
+                        TlsServer.plain("metrics_port", TlsOptions.CLIENT_SECTION, _ -> false),
                         Thread.ofPlatform().daemon().factory(),
                         scraper,
                         deadline,
@@ -133,9 +154,35 @@ final class MetricsServerTest {
         assertThat(response(send(server, "GET /v1/info HTTP/1.1\r\n\r\n"))).contains(" 404 ");
         assertThat(response(send(server, "POST /metrics HTTP/1.1\r\n\r\n")))
                 .contains(" 405 ", "allow: GET, HEAD");
-        assertThat(response(send(server, "\u0016\u0003\u0001 ÿ junk\r\n\r\n"))).contains(" 400 ");
+        assertThat(response(send(server, "\u0001 ÿ junk\r\n\r\n"))).contains(" 400 ");
         // One byte beyond the limit, so that none is left unread to reset the connection.
         assertThat(response(send(server, "G".repeat(4_098)))).contains(" 400 ");
+    }
+
+    @Test
+    void anUntrustedClientNeedsALoginToScrapeAndGetsOnlyTheStatusOfProbes() throws IOException {
+        isTrusted = false;
+        MetricsServer server = start(Runnable::run, NEVER);
+        assertThat(response(send(server, SCRAPE)))
+                .contains(" 401 ", "www-authenticate: Basic")
+                .endsWith("\r\n\r\nrefused\n");
+        assertThat(
+                        response(
+                                send(
+                                        server,
+                                        "GET /metrics HTTP/1.1\r\nUser-Agent: Mozilla/5.0\r\n\r\n")))
+                .contains(" 401 ")
+                .doesNotContain("Basic");
+        assertThat(
+                        response(
+                                send(
+                                        server,
+                                        "GET /metrics HTTP/1.1\r\nAuthorization: Basic right\r\n\r\n")))
+                .contains("200 OK", "reads_total");
+        assertThat(response(send(server, LIVE))).endsWith("\r\n\r\nlive\n");
+        assertThat(response(send(server, "GET /health/ready HTTP/1.1\r\n\r\n")))
+                .contains(" 503 ")
+                .endsWith("\r\n\r\nnot ready\n");
     }
 
     @Test

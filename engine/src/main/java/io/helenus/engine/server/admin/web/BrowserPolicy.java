@@ -73,6 +73,18 @@ public final class BrowserPolicy {
         return type != null && HttpHeaderValues.APPLICATION_JSON.contentEqualsIgnoreCase(type);
     }
 
+    /// The `WWW-Authenticate` header for refusing this request. A browser is never offered Basic: it would show its own
+    /// password dialog, and keep the password until it exits.
+    public static String challenge(HttpRequest request) {
+        HttpHeaders headers = request.headers();
+        if (headers.get(HttpHeaderNames.AUTHORIZATION, "").regionMatches(true, 0, "Bearer", 0, 6)) {
+            return "Bearer realm=\"Helenus\", error=\"invalid_token\"";
+        }
+        return headers.get(HttpHeaderNames.USER_AGENT, "").startsWith("Mozilla/")
+                ? "Bearer realm=\"Helenus\""
+                : "Basic realm=\"Helenus\", charset=\"UTF-8\"";
+    }
+
     /// Adds the headers of every response of the [WebApplication].
     ///
     /// @param tokenOrigin of the identity provider's token endpoint, which scripts may connect to; null for none
