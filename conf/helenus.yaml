@@ -204,15 +204,15 @@
 ## Administration
 
 # The HTTP admin API, used by nodetool. It follows authenticator, authorizer and
-# client_encryption_options. Without an authenticator, keep it on loopback.
+# client_encryption_options.
 # admin_address defaults to listen_address if that is a loopback address, otherwise to 127.0.0.1. Port 0
 # picks a free port, and is the default if native_transport_port is 0.
 # start_admin: true
 # admin_address: 127.0.0.1
 # admin_port: 7199
 
-# /metrics for Prometheus, /health/live and /health/ready; see manual/operate/monitor.md. The port is read-only and has
-# no authentication or TLS. start_metrics defaults to start_admin, and metrics_address to admin_address. Port 0
+# /metrics for Prometheus, /health/live and /health/ready; see manual/operate/monitor.md. The port is read-only. Beyond
+# loopback, /metrics needs a login. start_metrics defaults to start_admin, and metrics_address to admin_address. Port 0
 # picks a free port, and is the default if admin_port is 0. If metrics_port is not set and 9180 is in use, the
 # node logs a warning and starts without it.
 # start_metrics: true
@@ -338,7 +338,8 @@
 # Allow clients to create materialized views. Existing views are updated either way.
 # materialized_views_enabled: true
 
-# Allow MASKED WITH in CREATE TABLE and ALTER TABLE. Existing masks are kept either way.
+# Allow MASKED WITH in CREATE TABLE and ALTER TABLE. Existing masks are kept either way. The default is
+# true with an authenticator.
 # dynamic_data_masking_enabled: false
 
 ## Compaction, streaming and repair
@@ -445,12 +446,13 @@
 
 ## TLS
 
-# TLS on the native protocol and admin ports (manual/operate/secure.md). "helenus security init" writes both
-# TLS sections and their files. Files may be PEM, PKCS#12 or JKS; they are reloaded when they change.
+# TLS on the client ports (manual/operate/secure.md). A section with TLS and no keystore uses a certificate that the node
+# derives from cluster_secret. Files may be PEM, PKCS#12 or JKS; they are reloaded when they change.
 # A relative path starts at the folder of helenus.yaml. On the command line: --set section.name=value.
 # client_encryption_options:
 #   enabled: false
-#   # Accept both TLS and plain connections. Default: true if there is a keystore and TLS is not enabled.
+#   # Accept both TLS and plain connections. Default: true unless TLS is enabled, if there is a keystore or the
+#   # node takes logins beyond loopback.
 #   optional: false
 #   # The node's private key and certificate chain. If a PEM key has no certificate, name its file too.
 #   keystore: ""
@@ -483,7 +485,9 @@
 # TLS between nodes, on storage_port. Settings without a comment are as in client_encryption_options.
 # server_encryption_options:
 #   # Which connections this node encrypts: none, rack (to other racks), dc (to other data centres) or all.
+#   # Default: all with cluster_secret, and beyond loopback unless allow_unauthenticated_access is true.
 #   internode_encryption: none
+#   # With cluster_secret and no keystore, the default is that of allow_unauthenticated_access.
 #   optional: false
 #   keystore: ""
 #   keystore_password: ""
@@ -491,7 +495,8 @@
 #   # Another key and certificate for the connections that this node opens.
 #   outbound_keystore: ""
 #   outbound_keystore_password: ""
-#   # Without this, anybody who can reach storage_port can join the cluster.
+#   # Without this, anybody who can reach storage_port can join the cluster. Default: true with a generated
+#   # certificate, and beyond loopback unless allow_unauthenticated_access is true.
 #   require_client_auth: false
 #   truststore: ""
 #   truststore_password: ""
@@ -517,7 +522,8 @@
 
 # How clients log in (manual/operate/authentication.md): AllowAllAuthenticator, PasswordAuthenticator,
 # MutualTlsAuthenticator or MutualTlsWithPasswordFallbackAuthenticator. The short form is
-# `authenticator: PasswordAuthenticator`.
+# `authenticator: PasswordAuthenticator`, which is the default if the node listens beyond loopback and
+# HELENUS_SUPERUSER_PASSWORD is set.
 # authenticator:
 #   class_name: AllowAllAuthenticator
 #   parameters:
@@ -527,6 +533,18 @@
 # For securing a running cluster: a client with wrong credentials is admitted as anonymous, and
 # permissions on data are not enforced. The node is not secure until this is false again.
 # auth_transitional_mode: false
+
+# A node that listens beyond loopback does not start unless clients and other nodes must authenticate. This keeps it
+# open to anybody on a trusted network. The variable HELENUS_ALLOW_UNAUTHENTICATED_ACCESS overrides it.
+# allow_unauthenticated_access: false
+
+# The secret with which nodes prove that they belong to the cluster: at least 32 random characters, the same on all
+# nodes. The variable HELENUS_CLUSTER_SECRET overrides it. During a rotation it is a list, of which the first is used and
+# all are accepted. A first node that needs one generates it, in the file cluster-secret of its data directory.
+# cluster_secret: []
+
+# DNS names for the generated certificate, which always has the node's addresses and localhost.
+# certificate_host_names: []
 
 # Single sign-on (manual/operate/single-sign-on.md). It needs an authenticator that accepts passwords.
 # oidc:
@@ -543,7 +561,7 @@
 #   # Entries of the form GROUP=ROLE. A session whose token has the group also has the role.
 #   group_roles: []
 #   # Whether a connection is closed when its token expires. Otherwise the token matters only at login.
-#   close_on_expiry: false
+#   close_on_expiry: true
 #   # A JSON Web Key Set to read the keys from, instead of the issuer's discovery document.
 #   jwks_file: ""
 #   # PEM certificates to trust for HTTPS to the issuer, instead of those of the JVM.
@@ -554,7 +572,8 @@
 #   scopes: [openid]
 
 # Whether permissions are enforced (manual/cql/roles.md): AllowAllAuthorizer or CassandraAuthorizer. The
-# short form is `authorizer: CassandraAuthorizer`. It needs an authenticator, as the others below do.
+# short form is `authorizer: CassandraAuthorizer`. With an authenticator, this and the two authorizers below
+# default to their Cassandra classes, which enforce.
 # authorizer:
 #   class_name: AllowAllAuthorizer
 
@@ -571,7 +590,7 @@
 #   class_name: AllowAllCIDRAuthorizer
 #   parameters:
 #     # MONITOR logs a client outside the CIDR groups of its role; ENFORCE refuses its requests.
-#     cidr_authorizer_mode: MONITOR
+#     cidr_authorizer_mode: ENFORCE
 #     cidr_checks_for_superusers: false
 
 ## Passwords

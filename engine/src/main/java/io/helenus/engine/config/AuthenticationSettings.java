@@ -1,5 +1,8 @@
 package io.helenus.engine.config;
 
+import java.util.regex.Pattern;
+import java.util.ArrayList;
+import java.net.InetAddress;
 import io.helenus.engine.server.authentication.AuthenticationOptions;
 import io.helenus.engine.server.authentication.AuthenticatorKind;
 import io.helenus.engine.util.tls.TlsOptions;
@@ -7,22 +10,100 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// The settings of client authentication.
+/// The settings of authentication, of clients and between nodes. Their defaults depend on where the node listens.
 final class AuthenticationSettings {
+    private static final String ALLOW_UNAUTHENTICATED = "allow_unauthenticated_access";
+    private static final String CLUSTER_SECRET = "cluster_secret";
+
+    /// The settings that a variable `HELENUS_NAME` also sets.
+    static final List<String> WITH_VARIABLES = List.of(ALLOW_UNAUTHENTICATED, CLUSTER_SECRET);
+
+    private static final int SECRET_DISTINCT_CHARS_MIN = 8;
+    private static final Pattern HOST_NAME = Pattern.compile("(\\*\\.)?[\\w-]+(\\.[\\w-]+)*");
     private static final String VALIDATOR = "authenticator.parameters.validator_class_name";
 
     private final Setting<AuthenticatorKind> authenticator;
     private final Setting<Boolean> transitional;
+    final Setting<Boolean> allowsUnauthenticated;
+    final Setting<List<String>> clusterSecrets;
+    final Setting<List<String>> certificateHostNames;
 
     AuthenticationSettings() {
         authenticator =
-                Setting.of(
+                Setting.derived(
                         "authenticator.class_name",
                         new ValueKind<>(
                                 (text, _) -> kind(text), AuthenticatorKind::simpleName, false),
-                        AuthenticatorKind.ALLOW_ALL);
+                        values ->
+                                values.hasSuperuserPassword && !exposedAddresses(values).isEmpty()
+                                        ? AuthenticatorKind.PASSWORD
+                                        : AuthenticatorKind.ALLOW_ALL);
         var _ = AuthorizationSettings.className(VALIDATOR, List.of("SpiffeCertificateValidator"));
         transitional = Setting.of("auth_transitional_mode", ValueKind.booleans(), false);
+        allowsUnauthenticated = Setting.of(ALLOW_UNAUTHENTICATED, ValueKind.booleans(), false);
+        clusterSecrets =
+                Setting.of(
+                        CLUSTER_SECRET,
+                        new ValueKind<>(
+                                AuthenticationSettings::secrets,
+                                secrets -> secrets.isEmpty() ? "" : ValueKind.REDACTED,
+                                true,
+                                ValueKind.Trait.SECRET),
+                        List.of());
+        certificateHostNames =
+                Setting.of("certificate_host_names", ValueKind.textLists(), List.of());
+    }
+
+    private static List<String> secrets(String text, Machine machine) throws InvalidValueException {
+        List<String> secrets = ValueKind.textLists().reader().read(text, machine);
+        for (String secret : secrets) {
+            if (secret.length() < Settings.CLUSTER_SECRET_CHARS_MIN
+                    || secret.chars().distinct().count() < SECRET_DISTINCT_CHARS_MIN) {
+                throw new InvalidValueException(
+                        "at least %s random characters without a comma, as from `openssl rand -hex 32`"
+                                .formatted(Settings.CLUSTER_SECRET_CHARS_MIN));
+            }
+        }
+        return secrets;
+    }
+
+    /// The settings that make the node listen beyond loopback, each with its address.
+    static List<String> exposedAddresses(SettingValues values) {
+        List<Setting<InetAddress>> used = new ArrayList<>();
+        if (isInternodeExposed(values)) {
+            used.add(Setting.LISTEN_ADDRESS);
+        }
+        if (values.get(Setting.START_NATIVE_TRANSPORT)
+                || values.get(Setting.DYNAMODB_PORT).isPresent()) {
+            used.add(Setting.RPC_ADDRESS);
+        }
+        if (values.get(Setting.START_ADMIN)) {
+            used.add(Setting.ADMIN_ADDRESS);
+        }
+        if (values.get(Setting.START_METRICS)) {
+            used.add(Setting.METRICS_ADDRESS);
+        }
+        return used.stream()
+                .filter(setting -> !values.get(setting).isLoopbackAddress())
+                .map(setting -> setting.name() + " " + values.text(setting))
+                .toList();
+    }
+
+    static boolean isInternodeExposed(SettingValues values) {
+        return values.get(Setting.STORAGE_PORT) != 0
+                && !values.get(Setting.LISTEN_ADDRESS).isLoopbackAddress();
+    }
+
+    /// Whether passwords can cross a network.
+    boolean takesLoginsFromNetwork(SettingValues values) {
+        return options(values).isEnabled() && !exposedAddresses(values).isEmpty();
+    }
+
+    /// Whether the node would not start unless other nodes have to prove their membership.
+    boolean mustAuthenticateNodes(SettingValues values) {
+        return options(values).isEnabled()
+                && isInternodeExposed(values)
+                && !values.get(allowsUnauthenticated);
     }
 
     private static AuthenticatorKind kind(String text) throws InvalidValueException {
@@ -41,6 +122,13 @@ final class AuthenticationSettings {
     /// Adds the conflicts with other settings to `problems`.
     void check(SettingValues values, TlsOptions clientTls, List<String> problems) {
         AuthenticationOptions options = options(values);
+        for (String name : values.get(certificateHostNames)) {
+            if (!HOST_NAME.matcher(name).matches()) {
+                problems.add(
+                        "%s has '%s', must have only DNS names"
+                                .formatted(certificateHostNames.name(), name));
+            }
+        }
         if (options.transitional() && !options.isEnabled()) {
             problems.add(
                     "auth_transitional_mode is true, so authenticator must not be AllowAllAuthenticator");

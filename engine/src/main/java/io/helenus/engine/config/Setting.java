@@ -388,7 +388,7 @@ public final class Setting<T> {
     public static final Setting<Boolean> MATERIALIZED_VIEWS_ENABLED =
             of("materialized_views_enabled", booleans(), true);
     public static final Setting<Boolean> DYNAMIC_DATA_MASKING_ENABLED =
-            of("dynamic_data_masking_enabled", booleans(), false);
+            derived("dynamic_data_masking_enabled", booleans(), values -> Setting.AUTHENTICATION.options(values).isEnabled());
 
     public static final Setting<Integer> CONCURRENT_COMPACTORS =
             derived(

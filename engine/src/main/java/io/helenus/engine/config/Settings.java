@@ -1,5 +1,7 @@
 package io.helenus.engine.config;
 
+import io.helenus.engine.server.authentication.SuperuserSetup;
+import java.util.Locale;
 import io.helenus.commitlog.CommitLogOptions;
 import io.helenus.engine.backup.archive.ArchiveOptions;
 import io.helenus.engine.cluster.auth.AuthorizerOptions;
@@ -44,6 +46,9 @@ import org.jspecify.annotations.Nullable;
 ///         .build();
 /// ```
 public final class Settings extends SettingAccessors {
+    /// Anybody who connects can test guesses of the secret against the node's certificate, offline.
+    public static final int CLUSTER_SECRET_CHARS_MIN = 32;
+
     private final SettingValues values;
     private final List<SettingNote> notes;
 
@@ -113,6 +118,19 @@ public final class Settings extends SettingAccessors {
             Setting<?> setting = Setting.named(name);
             boolean list = setting != null && setting.kind().list();
             put(new SettingsFile.Entry(name, value, list, origin), SettingSource.COMMAND_LINE);
+            return this;
+        }
+
+        /// Takes the environment variables that secure a node, or keep it open.
+        public Builder variables(Map<String, String> variables) {
+            for (String name : AuthenticationSettings.WITH_VARIABLES) {
+                String variable = "HELENUS_" + name.toUpperCase(Locale.ROOT);
+                if (!variables.getOrDefault(variable, "").isEmpty()) {
+                    set(name, variables.get(variable), "variable " + variable);
+                }
+            }
+            values.hasSuperuserPassword =
+                    !variables.getOrDefault(SuperuserSetup.PASSWORD_VARIABLE, "").isEmpty();
             return this;
         }
 
@@ -364,6 +382,34 @@ public final class Settings extends SettingAccessors {
 
     public AuthenticationOptions authentication() {
         return Setting.AUTHENTICATION.options(values);
+    }
+
+    public boolean allowsUnauthenticatedAccess() {
+        return get(Setting.AUTHENTICATION.allowsUnauthenticated);
+    }
+
+    public List<String> clusterSecrets() {
+        return get(Setting.AUTHENTICATION.clusterSecrets);
+    }
+
+    public List<String> certificateHostNames() {
+        return get(Setting.AUTHENTICATION.certificateHostNames);
+    }
+
+    /// The settings that make the node listen beyond loopback, each with its address.
+    public List<String> exposedAddresses() {
+        return AuthenticationSettings.exposedAddresses(values);
+    }
+
+    /// Whether other hosts can reach `storage_port`.
+    public boolean isInternodeExposed() {
+        return AuthenticationSettings.isInternodeExposed(values);
+    }
+
+    /// Whether the setting is spelt out, even if with its default value.
+    public boolean isGiven(String name) {
+        Setting<?> setting = Setting.named(name);
+        return setting != null && values.isGiven(setting);
     }
 
     public PasswordPolicy passwordPolicy() {

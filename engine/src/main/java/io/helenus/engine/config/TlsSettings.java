@@ -20,6 +20,7 @@ final class TlsSettings {
     private static final List<String> PROTOCOLS = List.of("TLSv1.3", "TLSv1.2");
 
     private final String section;
+    private final boolean isInternode;
     private final Setting<Scope> scope;
     private final Setting<Boolean> optional;
     private final Store keystore;
@@ -51,9 +52,10 @@ final class TlsSettings {
 
     private TlsSettings(String section, boolean isInternode) {
         this.section = section;
+        this.isInternode = isInternode;
         scope =
                 isInternode
-                        ? add("internode_encryption", ValueKind.constants(Scope.class), Scope.NONE)
+                        ? Setting.derived(section + ".internode_encryption", ValueKind.constants(Scope.class), this::defaultInternodeScope)
                         : add("enabled", allOrNone(), Scope.NONE);
         optional =
                 Setting.derived(
@@ -61,7 +63,7 @@ final class TlsSettings {
         keystore = store("keystore");
         certificate = add("certificate", ValueKind.optionalFiles(), Optional.empty());
         outbound = isInternode ? store("outbound_keystore") : null;
-        clientAuth = add("require_client_auth", clientAuths(), ClientAuth.NONE);
+        clientAuth = Setting.derived(section + ".require_client_auth", clientAuths(), this::defaultClientAuth);
         truststore = store("truststore");
         crlFile = add("crl_file", ValueKind.optionalFiles(), Optional.empty());
         verifiesEndpoint = add("require_endpoint_verification", ValueKind.booleans(), isInternode);
@@ -136,9 +138,41 @@ final class TlsSettings {
                 false);
     }
 
-    /// As in Cassandra, a node with a key accepts TLS before it requires or initiates it.
+    private Scope defaultInternodeScope(SettingValues values) {
+        return usesClusterSecret(values) || Setting.AUTHENTICATION.mustAuthenticateNodes(values)
+                ? Scope.ALL
+                : Scope.NONE;
+    }
+
+    private boolean usesClusterSecret(SettingValues values) {
+        return identity(values) == null
+                && !values.get(Setting.AUTHENTICATION.clusterSecrets).isEmpty();
+    }
+
+    /// As in Cassandra, a node with a key accepts TLS before it requires or initiates it. A node with the cluster's secret
+    /// accepts plain connections until it is closed.
     private boolean isOptionalByDefault(SettingValues values) {
-        return values.get(scope) == Scope.NONE && identity(values) != null;
+        if (values.get(scope) != Scope.NONE) {
+            return isInternode
+                    && usesClusterSecret(values)
+                    && values.get(Setting.AUTHENTICATION.allowsUnauthenticated);
+        }
+        return identity(values) != null
+                || (isInternode
+                        ? usesClusterSecret(values)
+                        : Setting.AUTHENTICATION.takesLoginsFromNetwork(values));
+    }
+
+    private ClientAuth defaultClientAuth(SettingValues values) {
+        boolean provesMembership =
+                isInternode
+                        && ((identity(values) == null && isEnabled(values))
+                                || Setting.AUTHENTICATION.mustAuthenticateNodes(values));
+        return provesMembership ? ClientAuth.REQUIRED : ClientAuth.NONE;
+    }
+
+    private boolean isEnabled(SettingValues values) {
+        return values.get(scope) != Scope.NONE || values.get(optional);
     }
 
     /// Adds the conflicts between settings of this section to `problems`.
@@ -152,16 +186,18 @@ final class TlsSettings {
         }
         checkInline(values, inlineKey, keystore, problems);
         checkInline(values, inlineTrust, truststore, problems);
-        if (values.get(scope) != Scope.NONE && identity(values) == null) {
+        boolean isGenerated = identity(values) == null && isEnabled(values);
+        if (isGenerated && values.get(certificate).isPresent()) {
             problems.add(
-                    "%s is %s, so %s must name the node's private key and certificate"
-                            .formatted(scope.name(), values.text(scope), keystore.file().name()));
+                    "%s is set, so %s must name its private key"
+                            .formatted(certificate.name(), keystore.file().name()));
         }
         // The JDK's default would trust every public authority.
         boolean verifiesPeers =
                 values.get(clientAuth) != ClientAuth.NONE
                         || (outbound != null && values.get(scope) != Scope.NONE);
-        if (verifiesPeers && identity(values) != null && trust(values) == null) {
+        boolean needsTrust = isGenerated ? !isInternode : identity(values) != null;
+        if (verifiesPeers && needsTrust && trust(values) == null) {
             problems.add(
                     "%s must name the certificates with which peers are verified"
                             .formatted(truststore.file().name()));

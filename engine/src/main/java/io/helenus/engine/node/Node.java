@@ -7,6 +7,7 @@ import static io.helenus.engine.node.service.ShutdownPhase.FLUSH;
 import static io.helenus.engine.node.service.ShutdownPhase.JOBS;
 import static io.helenus.engine.node.service.ShutdownPhase.REQUESTS;
 
+import io.helenus.engine.node.access.NetworkAccess;
 import io.helenus.engine.cluster.clock.ClockWatch;
 import io.helenus.engine.cluster.disk.DiskMeter;
 import io.helenus.engine.cluster.gossip.GossipListener;
@@ -45,7 +46,7 @@ import io.helenus.engine.node.maintenance.NodeRegions;
 import io.helenus.engine.node.maintenance.NodeRepair;
 import io.helenus.engine.node.maintenance.NodeTaskStatus;
 import io.helenus.engine.node.maintenance.NodeViewBuilds;
-import io.helenus.engine.node.monitoring.DurabilityNotices;
+import io.helenus.engine.node.monitoring.SafetyNotices;
 import io.helenus.engine.node.monitoring.NodeStalls;
 import io.helenus.engine.node.monitoring.NodeStatistics;
 import io.helenus.engine.node.options.NodeOptions;
@@ -128,6 +129,9 @@ public final class Node implements AutoCloseable {
     /// The same, in the given environment.
     public static Node start(NodeOptions configured, NodeEnvironment environment)
             throws IOException {
+        var network = new NetworkAccess(configured.settings(), configured.nativeAddress());
+        network.requireAllowed();
+        network.warnings().forEach(warning -> LOG.warn("{}", warning));
         NodeOptions options =
                 new FailoverDirectory(configured, environment.files().storage()).startOptions();
         NodeParts parts = new NodeParts();
@@ -137,7 +141,7 @@ public final class Node implements AutoCloseable {
             opened = OpenedNode.open(options, environment, parts, ports);
             new FailoverDirectory(options, environment.files().storage())
                     .afterOpening(opened.agreed().service(), opened.stored().engine());
-            Node started = new Node(opened, parts, ports);
+            Node started = new Node(opened, parts, ports, network.isOpen());
             started.serve();
             return started;
         } catch (IOException | RuntimeException | Error e) {
@@ -150,7 +154,7 @@ public final class Node implements AutoCloseable {
     }
 
     /// The list of services. They are prepared and started in this order, and stopped in the reverse.
-    private Node(OpenedNode opened, NodeParts parts, NodePorts ports) throws IOException {
+    private Node(OpenedNode opened, NodeParts parts, NodePorts ports, boolean isOpen) throws IOException {
         this.opened = opened;
         this.parts = parts;
         this.ports = ports;
@@ -230,10 +234,10 @@ public final class Node implements AutoCloseable {
         services.add(JOBS, newHistory());
         services.add(JOBS, new NodeDiagnostics(node, metrics.registry()));
         StandbyNodes standby = automation.standby();
-        var durability = services.add(JOBS, new DurabilityNotices(node));
-        List<LocalState> states = List.of(standby, durability);
+        var safety = services.add(JOBS, new SafetyNotices(node, isOpen));
+        List<LocalState> states = List.of(standby, safety.open, safety.periodic);
         List<GossipListener> listeners =
-                List.of(replicas, rollback, hints, node.disks(), standby, durability);
+                List.of(replicas, rollback, hints, node.disks(), standby, safety.open, safety.periodic);
         peers.wire(node, local, views.status(), repair.service(), states, listeners, pacer, fence);
         services.add(JOBS, new NodeSettings(node, peers.transfers()));
         upkeep.finishBatches(node.coordinator(), transactions());

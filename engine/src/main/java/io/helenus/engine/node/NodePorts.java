@@ -32,14 +32,7 @@ final class NodePorts {
             throws IOException {
         this.options = options;
         loops = new NodeLoops(options.transport(), environment.nanoTime());
-        tls =
-                parts.add(
-                        RESOURCES,
-                        "TLS",
-                        new NodeTls(
-                                options.settings().clientTls(),
-                                options.settings().internodeTls(),
-                                environment));
+        tls = parts.add(RESOURCES, "TLS", new NodeTls(options.settings(), environment));
         monitoring = new NodeMonitoring(options, tls.clientPort("metrics_port"));
     }
 

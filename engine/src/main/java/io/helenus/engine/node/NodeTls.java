@@ -1,5 +1,8 @@
 package io.helenus.engine.node;
 
+import java.io.IOException;
+import io.helenus.engine.node.access.GeneratedCertificates;
+import io.helenus.engine.config.Settings;
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.messaging.LogLimiter;
@@ -36,6 +39,7 @@ final class NodeTls implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeTls.class);
     private static final long POLL_SECONDS = 2;
 
+    private final GeneratedCertificates generated;
     private final MonotonicClock nanoTime;
     private final ExecutorFactory executors;
     private final List<TlsContexts> enabled;
@@ -44,12 +48,12 @@ final class NodeTls implements AutoCloseable {
     private final @Nullable ScheduledExecutorService poller;
 
     /// @throws TlsException if a store is unusable
-    NodeTls(TlsOptions forClients, TlsOptions forNodes, NodeEnvironment environment)
-            throws TlsException {
+    NodeTls(Settings settings, NodeEnvironment environment) throws IOException {
+        generated = new GeneratedCertificates(settings, environment.random());
         nanoTime = environment.nanoTime();
         executors = environment.executors();
-        clients = load(forClients);
-        nodes = load(forNodes);
+        clients = load(generated.forClients());
+        nodes = load(generated.forNodes());
         enabled = Stream.concat(Stream.ofNullable(clients), Stream.ofNullable(nodes)).toList();
         poller = enabled.isEmpty() ? null : executors.scheduler("helenus-tls");
         if (poller != null) {
@@ -60,6 +64,11 @@ final class NodeTls implements AutoCloseable {
                             POLL_SECONDS,
                             TimeUnit.SECONDS);
         }
+    }
+
+    /// Call it with the data directory's lock.
+    void storeGenerated() throws IOException {
+        generated.store();
     }
 
     /// @return null if the section has no TLS
@@ -109,12 +118,6 @@ final class NodeTls implements AutoCloseable {
                         LOG.warn("Other nodes will reject this node's certificate: {}", refusal);
                     }
                 });
-        if (!options.isRequired() || options.clientAuth() != TlsOptions.ClientAuth.REQUIRED) {
-            LOG.warn(
-                    "Nodes are not authenticated: that needs internode_encryption: all, optional: false"
-                            + " and require_client_auth: true in {}",
-                    options.section());
-        }
         return InternodeTls.of(nodes, verifier, node -> locate(cluster.get(), node), nanoTime);
     }
 

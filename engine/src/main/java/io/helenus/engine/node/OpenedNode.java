@@ -78,6 +78,7 @@ record OpenedNode(
         ClockGuard clock = environment.newClockGuard();
         WallClock wallMicros = clock::micros;
         takeDirectories(options, files, parts);
+        ports.tls().storeGenerated();
         NodeThreads threads = openThreads(options, nanoTime, parts, ports);
         Timing timing = timing(environment, clock, threads);
         BackgroundTasks tasks = new BackgroundTasks(timing.timer(), nanoTime);

@@ -1,5 +1,6 @@
 package io.helenus.engine.node;
 
+import io.helenus.engine.node.access.NetworkAccess;
 import io.helenus.engine.config.Setting;
 import io.helenus.engine.config.Settings;
 import io.helenus.engine.storage.encryption.KeySource;
@@ -34,12 +35,19 @@ public final class StartupCheck {
 
     public static Result run(Settings settings) {
         StartupCheck check = new StartupCheck(settings);
+        check.checkAccess();
         check.checkTls();
         check.checkEncryptionKeys();
         check.checkListeners();
         List.of(Setting.DATA_FILE_DIRECTORIES, Setting.COMMITLOG_DIRECTORY, Setting.HINTS_DIRECTORY)
                 .forEach(check::checkDirectory);
         return new Result(List.copyOf(check.errors), List.copyOf(check.warnings));
+    }
+
+    private void checkAccess() {
+        NetworkAccess access = new NetworkAccess(settings);
+        errors.addAll(access.refusals());
+        warnings.addAll(access.warnings());
     }
 
     private void checkTls() {

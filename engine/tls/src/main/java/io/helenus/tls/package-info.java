@@ -1,11 +1,12 @@
-/// Reads keys and certificates, and resolves the DNS names in them, for nodes, the shell and the tools. So that short
-/// commands start fast, it loads only the JDK's classes, unless a private key is encrypted or in a traditional format.
+/// Reads and issues keys and certificates, and resolves the DNS names in them, for nodes, the shell and the tools. So that
+/// short commands start fast, reading loads only the JDK's classes, unless a private key is encrypted or in a traditional format.
 /// The classes are stateless or immutable, and block on files or DNS. They are not part of the stable API.
 ///
 /// | class | job |
 /// |---|---|
 /// | `KeyStoreSource` | the location and password of a store |
 /// | `KeyStores`, `PemBlock`, `PemKeys`, `OpenSslKeys` | read PEM, PKCS#12 and JKS |
+/// | `CertificateAuthority` | issues and revokes certificates, with Bouncy Castle |
 /// | `DnsNames` | checks that a certificate's DNS name resolves to an address |
 /// | `TlsClients` | the JDK's trust managers and client contexts |
 ///

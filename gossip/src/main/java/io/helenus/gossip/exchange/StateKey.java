@@ -36,7 +36,9 @@ public enum StateKey {
     /// The nodes for which this one has a backlog of hints.
     HINT_BACKLOGS(16),
     /// `periodic` if the node acknowledges writes before their fsync. Otherwise absent, as on releases up to 1.3.
-    COMMITLOG_SYNC(17);
+    COMMITLOG_SYNC(17),
+    /// `open` if the node serves clients or nodes beyond loopback without authentication. Otherwise absent.
+    ACCESS(18);
 
     private static final StateKey[] BY_NUMBER = new StateKey[values().length + 1];
 

@@ -74,7 +74,28 @@ public record TlsOptions(
 
     /// Whether TLS connections are accepted.
     public boolean isEnabled() {
-        return identity != null && (scope != Scope.NONE || optional);
+        return scope != Scope.NONE || optional;
+    }
+
+    /// Whether the node has to issue itself a certificate, because it has TLS and no keystore.
+    public boolean needsGeneratedCertificate() {
+        return isEnabled() && identity == null;
+    }
+
+    public TlsOptions withStores(KeyStoreSource newIdentity, @Nullable KeyStoreSource newTrust) {
+        return new TlsOptions(
+                section,
+                scope,
+                optional,
+                clientAuth,
+                verifiesEndpoint,
+                newIdentity,
+                outboundIdentity,
+                newTrust,
+                crlFile,
+                trustAlgorithm,
+                protocols,
+                cipherSuites);
     }
 
     /// Whether all plain connections are refused.

@@ -156,6 +156,9 @@ public final class SimulatedNode {
         values.put("data_file_directories", dataDirectory().toString());
         Stream.of("listen_address", "rpc_address", "admin_address")
                 .forEach(name -> values.put(name, address()));
+        // TLS would take randomness from the machine.
+        values.put("allow_unauthenticated_access", "true");
+        values.put("client_encryption_options.optional", "false");
         values.put("data_center", datacenter);
         values.put("rack", rack);
         values.put("native_transport_io", "nio");

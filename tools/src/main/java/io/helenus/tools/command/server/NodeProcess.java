@@ -1,5 +1,6 @@
 package io.helenus.tools.command.server;
 
+import io.helenus.engine.node.access.NetworkAccess;
 import ch.qos.logback.classic.LoggerContext;
 import io.helenus.engine.Helenus;
 import io.helenus.engine.config.Machine;
@@ -55,6 +56,7 @@ final class NodeProcess implements AutoCloseable {
     /// Starts the node; returns when it answers. SIGTERM and SIGINT from then on drain it and end the
     /// process with 0.
     static NodeProcess start(Settings settings, Context context) throws IOException {
+        new NetworkAccess(settings).requireAllowed(); // before the log creates directories
         configureLog(settings, context);
         SettingNote.notice(settings.notes())
                 .ifPresent(notice -> LoggerFactory.getLogger(NodeProcess.class).warn("{}", notice));

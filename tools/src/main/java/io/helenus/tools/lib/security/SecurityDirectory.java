@@ -1,10 +1,13 @@
 package io.helenus.tools.lib.security;
 
+import java.security.SecureRandom;
+import io.helenus.tls.CertificateAuthority.Validity;
+import io.helenus.tls.CertificateAuthority;
 import io.helenus.commitlog.files.DirectorySync;
 import io.helenus.engine.util.json.Json;
 import io.helenus.tls.KeyStoreSource;
 import io.helenus.tls.KeyStores;
-import io.helenus.tools.lib.security.CertificateAuthority.Issued;
+import io.helenus.tls.CertificateAuthority.Issued;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -33,6 +36,8 @@ public final class SecurityDirectory {
     private static final String HOSTS_FILE = "hosts.json";
     private static final long FORMAT = 1;
     private static final int SEEDS = 3;
+    private static final Duration AUTHORITY_VALIDITY = Duration.ofDays(3_650);
+    private static final InetAddress LOOPBACK = InetAddress.ofLiteral("127.0.0.1");
     private static final Pattern CLIENT_NAME = Pattern.compile("\\w[\\w.-]{0,63}");
 
     private final Path directory;
@@ -89,7 +94,7 @@ public final class SecurityDirectory {
         requireAbsent(List.of(cqlshrc(), directory.resolve(HOSTS_FILE)));
         requireAbsent(filesOf(hosts));
         DirectorySync.createDirectories(directory);
-        CertificateAuthority authority = CertificateAuthority.create();
+        CertificateAuthority authority = CertificateAuthority.create(fromNow(AUTHORITY_VALIDITY), new SecureRandom());
         Issued own = authority.own();
         SecurityFiles.create(keyOf(authorityFile()), own.key(), true);
         SecurityFiles.create(authorityFile(), own.certificate(), false);
@@ -175,7 +180,7 @@ public final class SecurityDirectory {
                     "'%s' is not a name of at most 64 letters, digits, underscores, dots and dashes"
                             .formatted(name));
         }
-        Issued issued = authority().issueClient(name, identityOf(name), validity);
+        Issued issued = authority().issueClient(name, identityOf(name), fromNow(validity));
         DirectorySync.createDirectories(directory.resolve("clients"));
         write(clientCertificate(name), issued);
         return issued.expiry();
@@ -200,7 +205,7 @@ public final class SecurityDirectory {
                         "%s cannot be read: %s".formatted(crlFile(), e.getMessage()), e);
             }
         }
-        SecurityFiles.draft(crlFile(), authority().revoke(previous, revoked), false);
+        SecurityFiles.draft(crlFile(), authority().revoke(previous, revoked, Instant.now()), false);
         SecurityFiles.publish(crlFile());
     }
 
@@ -244,11 +249,29 @@ public final class SecurityDirectory {
             throws IOException, GeneralSecurityException {
         Instant expiry = Instant.MAX;
         for (Host host : hosts) {
-            Issued issued = authority.issueHost(host, validity);
+            Issued issued = issue(authority, host, validity);
             write(certificateOf(host), issued);
             expiry = issued.expiry();
         }
         return expiry;
+    }
+
+    /// Drivers reach a node by address even if they were given its name, so the certificate has both. A node on
+    /// a machine of its own also gets 127.0.0.1, where its admin port listens.
+    private static Issued issue(CertificateAuthority authority, Host host, Duration validity)
+            throws IOException, GeneralSecurityException {
+        List<String> names = new ArrayList<>(host.isAddress() ? List.of() : List.of(host.name()));
+        List<InetAddress> addresses = new ArrayList<>(host.addresses());
+        if (addresses.contains(LOOPBACK)
+                || addresses.stream().noneMatch(InetAddress::isLoopbackAddress)) {
+            addresses.add(LOOPBACK);
+            names.add("localhost");
+        }
+        return authority.issueNode(host.name(), names, addresses, fromNow(validity));
+    }
+
+    private static Validity fromNow(Duration length) {
+        return Validity.of(Instant.now(), length);
     }
 
     private static void write(Path certificate, Issued issued) throws IOException {
@@ -261,7 +284,7 @@ public final class SecurityDirectory {
     private CertificateAuthority authority() throws IOException {
         Path key = keyOf(authorityFile());
         requirePresent(key);
-        return CertificateAuthority.read(key, authorityFile());
+        return CertificateAuthority.read(key, authorityFile(), new SecureRandom());
     }
 
     private Cluster cluster() throws IOException {

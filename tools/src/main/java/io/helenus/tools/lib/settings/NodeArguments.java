@@ -154,6 +154,7 @@ public final class NodeArguments {
         } catch (SettingsException | InvalidPathException e) {
             throw new UsageException(String.valueOf(e.getMessage()));
         }
+        builder.variables(variables);
         parsed.values("--set").forEach(builder::assignment);
         SETTINGS.forEach((option, names) ->
                 parsed.value(option)

@@ -1,7 +1,17 @@
-package io.helenus.tools.lib.security;
+package io.helenus.tls;
 
-import io.helenus.tls.KeyStoreSource;
-import io.helenus.tls.KeyStores;
+import org.bouncycastle.math.ec.FixedPointCombMultiplier;
+import org.bouncycastle.crypto.ec.CustomNamedCurves;
+import org.bouncycastle.asn1.x9.X9ECParameters;
+import javax.crypto.spec.HKDFParameterSpec;
+import javax.crypto.KDF;
+import java.security.spec.ECPublicKeySpec;
+import java.security.spec.ECPrivateKeySpec;
+import java.security.spec.ECPoint;
+import java.security.spec.ECParameterSpec;
+import java.security.MessageDigest;
+import java.security.KeyFactory;
+import java.security.AlgorithmParameters;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.InetAddress;
@@ -47,19 +57,34 @@ import org.jspecify.annotations.Nullable;
 
 /// Issues and revokes the certificates of nodes and clients.
 @SuppressWarnings("JavaUtilDate") // Bouncy Castle takes dates
-final class CertificateAuthority {
-    private static final Duration VALIDITY = Duration.ofDays(3_650);
+public final class CertificateAuthority {
     private static final Duration CLOCK_SKEW = Duration.ofDays(1);
     private static final int SERIAL_BITS = 120;
     private static final int COMMON_NAME_MAX = 64;
     private static final int PEM_LINE = 64;
-    private static final InetAddress LOOPBACK = InetAddress.ofLiteral("127.0.0.1");
+    private static final String CURVE = "secp256r1";
+
+    /// 64 bits more than the curve's order, so that the remainder is uniform (FIPS 186-5, A.2.1).
+    private static final int DERIVED_BYTES = 40;
 
     private final PrivateKey key;
     private final X509Certificate certificate;
+    private final SecureRandom random;
+
+    /// When a certificate is valid.
+    public record Validity(Instant from, Instant until) {
+        /// Independent of any clock. The end is RFC 5280's value for "no expiry".
+        public static final Validity UNLIMITED =
+                new Validity(Instant.EPOCH, Instant.parse("9999-12-31T23:59:59Z"));
+
+        /// Begins early enough for a peer whose clock is behind.
+        public static Validity of(Instant now, Duration length) {
+            return new Validity(now.minus(CLOCK_SKEW), now.plus(length));
+        }
+    }
 
     /// A private key and its certificate, as PEM text.
-    record Issued(String key, String certificate, Instant expiry) {
+    public record Issued(String key, String certificate, Instant expiry) {
         static Issued of(PrivateKey key, X509Certificate certificate)
                 throws GeneralSecurityException {
             return new Issued(
@@ -75,53 +100,91 @@ final class CertificateAuthority {
         }
     }
 
-    private CertificateAuthority(PrivateKey key, X509Certificate certificate) {
+    private CertificateAuthority(PrivateKey key, X509Certificate certificate, SecureRandom random) {
         this.key = key;
         this.certificate = certificate;
+        this.random = random;
     }
 
-    /// A new authority. Its name is unique, so that two of them can be trusted during a rotation.
-    static CertificateAuthority create() throws IOException, GeneralSecurityException {
-        KeyPair keys = newKeys();
-        X500Principal name =
-                name("Helenus CA " + HexFormat.of().toHexDigits(new SecureRandom().nextInt()));
+    /// A new authority with a random key.
+    public static CertificateAuthority create(Validity validity, SecureRandom random)
+            throws IOException, GeneralSecurityException {
+        return selfSigned(newKeys(random), validity, random);
+    }
+
+    /// The authority of a secret. Its key and its name are the same wherever it is derived, so the derivation is part of
+    /// the internode protocol, and must never change.
+    public static CertificateAuthority derive(String secret, SecureRandom random)
+            throws IOException, GeneralSecurityException {
+        byte[] bytes =
+                KDF.getInstance("HKDF-SHA256")
+                        .deriveData(
+                                HKDFParameterSpec.ofExtract()
+                                        .addIKM(secret.getBytes(StandardCharsets.UTF_8))
+                                        .thenExpand(
+                                                "Helenus cluster authority 1"
+                                                        .getBytes(StandardCharsets.US_ASCII),
+                                                DERIVED_BYTES));
+        X9ECParameters curve = CustomNamedCurves.getByName(CURVE);
+        BigInteger scalar =
+                new BigInteger(1, bytes)
+                        .mod(curve.getN().subtract(BigInteger.ONE))
+                        .add(BigInteger.ONE);
+        var point = new FixedPointCombMultiplier().multiply(curve.getG(), scalar).normalize();
+        AlgorithmParameters named = AlgorithmParameters.getInstance("EC");
+        named.init(new ECGenParameterSpec(CURVE));
+        ECParameterSpec parameters = named.getParameterSpec(ECParameterSpec.class);
+        ECPoint coordinates =
+                new ECPoint(
+                        point.getAffineXCoord().toBigInteger(),
+                        point.getAffineYCoord().toBigInteger());
+        KeyFactory factory = KeyFactory.getInstance("EC");
+        return selfSigned(
+                new KeyPair(
+                        factory.generatePublic(new ECPublicKeySpec(coordinates, parameters)),
+                        factory.generatePrivate(new ECPrivateKeySpec(scalar, parameters))),
+                Validity.UNLIMITED,
+                random);
+    }
+
+    /// The name follows from the key, so that two authorities can be trusted during a rotation.
+    private static CertificateAuthority selfSigned(
+            KeyPair keys, Validity validity, SecureRandom random)
+            throws IOException, GeneralSecurityException {
+        byte[] digest = MessageDigest.getInstance("SHA-256").digest(keys.getPublic().getEncoded());
+        X500Principal name = name("Helenus CA " + HexFormat.of().formatHex(digest, 0, 4));
         X509v3CertificateBuilder builder =
-                builder(name, name, keys, Instant.now().plus(VALIDITY))
+                builder(name, name, keys, validity, random)
                         .addExtension(Extension.basicConstraints, true, new BasicConstraints(0))
                         .addExtension(
                                 Extension.keyUsage,
                                 true,
                                 new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign));
-        return new CertificateAuthority(keys.getPrivate(), sign(builder, keys.getPrivate()));
+        return new CertificateAuthority(
+                keys.getPrivate(), sign(builder, keys.getPrivate()), random);
     }
 
-    static CertificateAuthority read(Path key, Path certificate) throws IOException {
+    public static CertificateAuthority read(Path key, Path certificate, SecureRandom random)
+            throws IOException {
         KeyStores.Identity identity =
                 KeyStores.identity(KeyStoreSource.of(key, null).withCertificate(certificate));
-        return new CertificateAuthority(identity.key(), identity.leaf());
+        return new CertificateAuthority(identity.key(), identity.leaf(), random);
     }
 
     /// The authority's own key and certificate.
-    Issued own() throws GeneralSecurityException {
+    public Issued own() throws GeneralSecurityException {
         return Issued.of(key, certificate);
     }
 
-    /// Drivers reach a node by address even if they were given its name, so the certificate has both. A node on
-    /// a machine of its own also gets 127.0.0.1, where its admin port listens.
-    Issued issueHost(Host host, Duration validity) throws IOException, GeneralSecurityException {
+    /// A certificate with which a node both serves and connects.
+    public Issued issueNode(
+            String subject, List<String> hostNames, List<InetAddress> addresses, Validity validity)
+            throws IOException, GeneralSecurityException {
         Set<GeneralName> names = new LinkedHashSet<>();
-        if (!host.isAddress()) {
-            names.add(new GeneralName(GeneralName.dNSName, host.name()));
-        }
-        List<InetAddress> addresses = host.addresses();
+        hostNames.forEach(name -> names.add(new GeneralName(GeneralName.dNSName, name)));
         addresses.forEach(address -> names.add(nameOf(address)));
-        if (addresses.contains(LOOPBACK)
-                || addresses.stream().noneMatch(InetAddress::isLoopbackAddress)) {
-            names.add(nameOf(LOOPBACK));
-            names.add(new GeneralName(GeneralName.dNSName, "localhost"));
-        }
         return issue(
-                host.name(),
+                subject,
                 names,
                 validity,
                 KeyPurposeId.id_kp_serverAuth,
@@ -133,7 +196,7 @@ final class CertificateAuthority {
                 GeneralName.iPAddress, address.getHostAddress().replaceFirst("%.*", ""));
     }
 
-    Issued issueClient(String name, String identity, Duration validity)
+    public Issued issueClient(String name, String identity, Validity validity)
             throws IOException, GeneralSecurityException {
         return issue(
                 name,
@@ -143,20 +206,17 @@ final class CertificateAuthority {
     }
 
     private Issued issue(
-            String subject, Set<GeneralName> names, Duration validity, KeyPurposeId... purposes)
+            String subject, Set<GeneralName> names, Validity wanted, KeyPurposeId... purposes)
             throws IOException, GeneralSecurityException {
         Instant limit = certificate.getNotAfter().toInstant();
-        if (limit.isBefore(Instant.now())) {
+        if (limit.isBefore(wanted.from().plus(CLOCK_SKEW))) {
             throw new IOException("The authority expired on %s; create a new one".formatted(limit));
         }
-        Instant wanted = Instant.now().plus(validity);
-        KeyPair keys = newKeys();
+        Validity validity =
+                wanted.until().isBefore(limit) ? wanted : new Validity(wanted.from(), limit);
+        KeyPair keys = newKeys(random);
         X509v3CertificateBuilder builder =
-                builder(
-                                certificate.getSubjectX500Principal(),
-                                name(subject),
-                                keys,
-                                wanted.isBefore(limit) ? wanted : limit)
+                builder(certificate.getSubjectX500Principal(), name(subject), keys, validity, random)
                         .addExtension(Extension.basicConstraints, true, new BasicConstraints(false))
                         .addExtension(
                                 Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature))
@@ -177,9 +237,9 @@ final class CertificateAuthority {
     /// A CRL in PEM, which is due for an update when the authority expires.
     ///
     /// @param previous null, or the CRL whose entries it keeps
-    String revoke(@Nullable X509CRL previous, List<X509Certificate> revoked)
+    public String revoke(@Nullable X509CRL previous, List<X509Certificate> revoked, Instant time)
             throws IOException, GeneralSecurityException {
-        Date now = Date.from(Instant.now());
+        Date now = Date.from(time);
         X509v2CRLBuilder builder =
                 new JcaX509v2CRLBuilder(certificate, now)
                         .setNextUpdate(certificate.getNotAfter())
@@ -219,13 +279,13 @@ final class CertificateAuthority {
     }
 
     private static X509v3CertificateBuilder builder(
-            X500Principal issuer, X500Principal subject, KeyPair keys, Instant expiry)
+            X500Principal issuer, X500Principal subject, KeyPair keys, Validity validity, SecureRandom random)
             throws IOException, GeneralSecurityException {
         return new JcaX509v3CertificateBuilder(
                         issuer,
-                        new BigInteger(SERIAL_BITS, new SecureRandom()).setBit(SERIAL_BITS),
-                        Date.from(Instant.now().minus(CLOCK_SKEW)),
-                        Date.from(expiry),
+                        new BigInteger(SERIAL_BITS, random).setBit(SERIAL_BITS),
+                        Date.from(validity.from()),
+                        Date.from(validity.until()),
                         subject,
                         keys.getPublic())
                 .addExtension(
@@ -253,9 +313,9 @@ final class CertificateAuthority {
                 "CN=" + commonName.substring(0, Math.min(commonName.length(), COMMON_NAME_MAX)));
     }
 
-    private static KeyPair newKeys() throws GeneralSecurityException {
+    private static KeyPair newKeys(SecureRandom random) throws GeneralSecurityException {
         KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
-        generator.initialize(new ECGenParameterSpec("secp256r1"));
+        generator.initialize(new ECGenParameterSpec(CURVE), random);
         return generator.generateKeyPair();
     }
 

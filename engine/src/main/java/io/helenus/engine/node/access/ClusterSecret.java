@@ -1,0 +1,132 @@
+package io.helenus.engine.node.access;
+
+import io.helenus.engine.util.tls.TlsOptions;
+import java.nio.file.attribute.PosixFilePermissions;
+import io.helenus.commitlog.files.DirectorySync;
+import io.helenus.engine.config.Setting;
+import io.helenus.engine.config.Settings;
+import io.helenus.engine.node.options.NodeOptions;
+import io.helenus.engine.storage.metadatalog.MetadataLog;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.security.SecureRandom;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The secrets from which a node derives its certificate authorities. Used by the thread that starts the node.
+final class ClusterSecret {
+    private static final Logger LOG = LoggerFactory.getLogger(ClusterSecret.class);
+    private static final String CLUSTER_FILE = "cluster-secret";
+
+    /// For a node that needs a certificate only for clients. Each node has its own, so it must never be taken for the
+    /// cluster's secret.
+    private static final String CLIENTS_FILE = "certificate-secret";
+
+    private static final int GENERATED_BYTES = 32;
+
+    private final List<String> secrets;
+    private final @Nullable Path unwritten;
+
+    private ClusterSecret(List<String> secrets, @Nullable Path unwritten) {
+        this.secrets = secrets;
+        this.unwritten = unwritten;
+    }
+
+    /// A secret that the node generates is unknown to other nodes, so only the first node of a cluster may do that.
+    static Optional<String> refusal(Settings settings) {
+        if (!isForNodes(settings)
+                || !settings.clusterSecrets().isEmpty()
+                || !Files.notExists(settings.dataDirectory().resolve(CLUSTER_FILE))) {
+            return Optional.empty();
+        }
+        Path log =
+                settings.dataDirectory()
+                        .resolve(NodeOptions.METADATA_DIRECTORY)
+                        .resolve(MetadataLog.NAME);
+        String remedy;
+        if (Files.exists(log)) {
+            remedy =
+                    "A single node takes any new one, as from `openssl rand -hex 32`. If other nodes run"
+                            + " without a secret, set allow_unauthenticated_access: true, and close the"
+                            + " cluster node by node";
+        } else if (!settings.seeds().stream().allMatch(seed -> isSelf(seed, settings))) {
+            remedy =
+                    "A new cluster takes any, as from `openssl rand -hex 32`. A first node that was given"
+                            + " none has it in the file %s of its data directory".formatted(CLUSTER_FILE);
+        } else {
+            return Optional.empty();
+        }
+        return Optional.of(
+                "nodes prove that they belong to the cluster with a secret, and this one has none. Give all nodes"
+                        + " the same HELENUS_CLUSTER_SECRET or cluster_secret. %s. See manual/operate/secure.md"
+                                .formatted(remedy));
+    }
+
+    private static boolean isForNodes(Settings settings) {
+        TlsOptions tls = settings.internodeTls();
+        return tls.needsGeneratedCertificate() && tls.scope() != TlsOptions.Scope.NONE;
+    }
+
+    private static boolean isSelf(InetSocketAddress seed, Settings settings) {
+        try {
+            return seed.getPort() == settings.storagePort()
+                    && List.of(InetAddress.getAllByName(seed.getHostString()))
+                            .equals(List.of(settings.get(Setting.BROADCAST_ADDRESS)));
+        } catch (UnknownHostException notStartedYet) {
+            return false;
+        }
+    }
+
+    /// The configured secrets, or else the generated one. A new one is only in memory until [#store].
+    static ClusterSecret find(Settings settings, SecureRandom random) throws IOException {
+        if (!settings.clusterSecrets().isEmpty()) {
+            return new ClusterSecret(settings.clusterSecrets(), null);
+        }
+        Path file = settings.dataDirectory().resolve(isForNodes(settings) ? CLUSTER_FILE : CLIENTS_FILE);
+        if (Files.notExists(file)) {
+            byte[] bytes = new byte[GENERATED_BYTES];
+            random.nextBytes(bytes);
+            return new ClusterSecret(List.of(HexFormat.of().formatHex(bytes)), file);
+        }
+        String stored = Files.readString(file).strip();
+        if (stored.length() < Settings.CLUSTER_SECRET_CHARS_MIN) {
+            throw new IOException(
+                    "%s has %s characters, must have at least %s"
+                            .formatted(file, stored.length(), Settings.CLUSTER_SECRET_CHARS_MIN));
+        }
+        return new ClusterSecret(List.of(stored), null);
+    }
+
+    /// The first issues this node's certificate, and all are trusted.
+    List<String> secrets() {
+        return secrets;
+    }
+
+    /// Makes a new secret durable. Call it with the data directory's lock.
+    void store() throws IOException {
+        if (unwritten == null) {
+            return;
+        }
+        Path draft = unwritten.resolveSibling(unwritten.getFileName() + ".tmp");
+        Files.deleteIfExists(draft);
+        Files.createFile(draft, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        Files.writeString(draft, secrets.getFirst() + "\n", StandardOpenOption.WRITE, StandardOpenOption.SYNC);
+        Files.move(draft, unwritten, StandardCopyOption.ATOMIC_MOVE);
+        DirectorySync.sync(unwritten.toAbsolutePath().resolveSibling(""));
+        if (unwritten.endsWith(CLUSTER_FILE)) {
+            LOG.info(
+                    "Generated the cluster's secret in {}; further nodes need it as HELENUS_CLUSTER_SECRET",
+                    unwritten);
+        }
+    }
+}

@@ -1,0 +1,129 @@
+package io.helenus.engine.node.access;
+
+import io.helenus.engine.config.Setting;
+import io.helenus.engine.config.Settings;
+import io.helenus.engine.server.authentication.AuthenticationOptions;
+import io.helenus.engine.util.tls.TlsOptions;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Decides whether a node may listen where its settings say. It writes nothing, and blocks on files and DNS.
+public final class NetworkAccess {
+    private static final String KEEP_OPEN =
+            "To keep it open on a trusted network, or to close a running cluster node by node, set"
+                    + " allow_unauthenticated_access: true or HELENUS_ALLOW_UNAUTHENTICATED_ACCESS=true."
+                    + " See manual/operate/secure.md";
+
+    /// A way in for a stranger, and what closes it.
+    private record Opening(String description, String remedy) {}
+
+    private final Settings settings;
+    private final List<Opening> openings = new ArrayList<>();
+
+    public NetworkAccess(Settings settings) {
+        this(settings, settings.nativeAddress().orElse(null));
+    }
+
+    /// @param nativeAddress where the node listens for CQL clients; an embedded node has it apart from its settings
+    public NetworkAccess(Settings settings, @Nullable InetSocketAddress nativeAddress) {
+        this.settings = settings;
+        List<String> exposed = new ArrayList<>(settings.exposedAddresses());
+        if (nativeAddress != null
+                && settings.nativeAddress().filter(nativeAddress::equals).isEmpty()
+                && !nativeAddress.getAddress().isLoopbackAddress()) {
+            exposed.add("nativeAddress " + nativeAddress.getAddress().getHostAddress());
+        }
+        if (!exposed.isEmpty()) {
+            findOpenings(String.join(", ", exposed));
+        }
+    }
+
+    private void findOpenings(String exposed) {
+        AuthenticationOptions authentication = settings.authentication();
+        if (!authentication.isEnabled()) {
+            openings.add(
+                    new Opening(
+                            "it listens beyond loopback (%s) without authentication"
+                                    .formatted(exposed),
+                            settings.isGiven("authenticator")
+                                    ? "Set authenticator: PasswordAuthenticator, and the superuser's"
+                                            + " password in HELENUS_SUPERUSER_PASSWORD"
+                                    : "Set the superuser's password in HELENUS_SUPERUSER_PASSWORD"));
+            return;
+        }
+        if (authentication.transitional()) {
+            openings.add(
+                    new Opening(
+                            "it listens beyond loopback (%s), and auth_transitional_mode admits wrong credentials"
+                                    .formatted(exposed),
+                            "Remove auth_transitional_mode"));
+        }
+        List<String> weak = weakInternodeSettings();
+        if (settings.isInternodeExposed() && !weak.isEmpty()) {
+            openings.add(
+                    new Opening(
+                            "any host that reaches %s:%s can join the cluster and read all data"
+                                    .formatted(
+                                            settings.listenAddress().getHostAddress(),
+                                            settings.get(Setting.STORAGE_PORT)),
+                            "Set %s in %s"
+                                    .formatted(
+                                            String.join(" and ", weak),
+                                            TlsOptions.INTERNODE_SECTION)));
+        }
+    }
+
+    /// Only required mutual TLS keeps other hosts from acting as nodes.
+    private List<String> weakInternodeSettings() {
+        TlsOptions tls = settings.internodeTls();
+        List<String> needed = new ArrayList<>();
+        if (tls.scope() != TlsOptions.Scope.ALL) {
+            needed.add("internode_encryption: all");
+        }
+        if (tls.optional()) {
+            needed.add("optional: false");
+        }
+        if (tls.clientAuth() != TlsOptions.ClientAuth.REQUIRED) {
+            needed.add("require_client_auth: true");
+        }
+        return needed;
+    }
+
+    /// Whether the node serves strangers once it runs.
+    public boolean isOpen() {
+        return !openings.isEmpty();
+    }
+
+    /// What the log says about a node that is allowed to be open.
+    public List<String> warnings() {
+        if (!settings.allowsUnauthenticatedAccess()) {
+            return List.of();
+        }
+        return openings.stream()
+                .map(each ->
+                        "allow_unauthenticated_access is true, and this node is open: "
+                                + each.description())
+                .toList();
+    }
+
+    /// Why the node must not start; empty if it may.
+    public List<String> refusals() {
+        if (isOpen() && !settings.allowsUnauthenticatedAccess()) {
+            return openings.stream()
+                    .map(each -> "%s. %s. %s".formatted(each.description(), each.remedy(), KEEP_OPEN))
+                    .toList();
+        }
+        return ClusterSecret.refusal(settings).stream().toList();
+    }
+
+    /// Call it before anything is written.
+    public void requireAllowed() throws IOException {
+        List<String> refusals = refusals();
+        if (!refusals.isEmpty()) {
+            throw new IOException(refusals.getFirst() + ". Nothing has been changed.");
+        }
+    }
+}

@@ -1,0 +1,169 @@
+package io.helenus.engine.node.access;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.helenus.engine.Helenus;
+import io.helenus.engine.config.Machine;
+import io.helenus.engine.config.Settings;
+import io.helenus.engine.config.SettingsException;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.HashMap;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// Which nodes may start. None of them opens a port.
+class NetworkAccessTest {
+    private static final String SECRET = "0123456789abcdef0123456789abcdef";
+    private static final Map<String, String> SHORTHANDS =
+            Map.of(
+                    "network", "listen_address=192.0.2.1",
+                    "password", "HELENUS_SUPERUSER_PASSWORD=A-long-Secret-27",
+                    "secret", "HELENUS_CLUSTER_SECRET=" + SECRET,
+                    "allow", "HELENUS_ALLOW_UNAUTHENTICATED_ACCESS=true",
+                    "certificates", "nodes.keystore=unused nodes.truststore=unused");
+
+    @TempDir Path directory;
+
+    private Path data() {
+        return directory.resolve("data");
+    }
+
+    private Settings settings(String words) {
+        Settings.Builder builder =
+                Settings.builder(Machine.ofProcess())
+                        .set("data_file_directories", data().toString());
+        Map<String, String> variables = new HashMap<>();
+        for (String word : words.split(" +", -1)) {
+            for (String each : SHORTHANDS.getOrDefault(word, word).split(" ", -1)) {
+                if (each.startsWith("HELENUS_")) {
+                    variables.put(each.split("=", 2)[0], each.split("=", 2)[1]);
+                } else {
+                    builder.assignment(
+                            each.replace("nodes.", "server_encryption_options.")
+                                    .replace("clients.", "client_encryption_options."));
+                }
+            }
+        }
+        return builder.variables(variables).build();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    network                                          | HELENUS_SUPERUSER_PASSWORD
+                    network secret                                   | HELENUS_SUPERUSER_PASSWORD
+                    rpc_address=0.0.0.0                              | (rpc_address 0.0.0.0)
+                    rpc_address=:: start_native_transport=false dynamodb_port=8000 | (rpc_address
+                    admin_address=192.0.2.1 start_metrics=false      | (admin_address 192.0.2.1)
+                    metrics_address=0.0.0.0                          | (metrics_address 0.0.0.0)
+                    network rpc_address=127.0.0.1                    | (listen_address 192.0.2.1)
+                    network password authenticator=AllowAllAuthenticator | Set authenticator: PasswordAuthenticator
+                    network password auth_transitional_mode=true     | Remove auth_transitional_mode
+                    network password nodes.internode_encryption=none | internode_encryption: all
+                    network password nodes.internode_encryption=dc   | internode_encryption: all
+                    network password secret nodes.optional=true      | Set optional: false
+                    network password certificates nodes.require_client_auth=optional | Set require_client_auth: true
+                    network password seeds=192.0.2.2                 | HELENUS_CLUSTER_SECRET
+                    network password seeds=192.0.2.1,192.0.2.2       | HELENUS_CLUSTER_SECRET
+                    """)
+    void aNodeThatWouldServeStrangersIsRefusedBeforeItWrites(String words, String named) {
+        assertThatThrownBy(() -> Helenus.start(settings(words)))
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining(named);
+        assertThat(directory).isEmptyDirectory();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    listen_address=127.0.0.2                               | false | false | false | false
+                    password                                               | false | false | false | false
+                    allow                                                  | false | false | false | false
+                    authenticator=PasswordAuthenticator seeds=127.0.0.2    | false | true  | false | false
+                    network storage_port=0 rpc_address=127.0.0.1           | false | false | false | false
+                    rpc_address=0.0.0.0 password                           | false | true  | true  | false
+                    network password                                       | false | true  | true  | true
+                    network password seeds=192.0.2.1                       | false | true  | true  | true
+                    network password secret seeds=192.0.2.2                | false | true  | true  | true
+                    network password certificates seeds=192.0.2.2          | false | true  | true  | true
+                    network password clients.optional=false                | false | true  | false | true
+                    network allow seeds=192.0.2.2                          | true  | false | false | false
+                    network allow password seeds=192.0.2.2                 | true  | true  | true  | false
+                    network allow password secret                          | true  | true  | true  | false
+                    network allow password secret nodes.optional=false     | false | true  | true  | true
+                    """)
+    void otherNodesStart(
+            String words, boolean isOpen, boolean hasLogins, boolean offersTls, boolean nodesNeedTls) {
+        Settings settings = settings(words);
+        NetworkAccess access = new NetworkAccess(settings);
+
+        assertThat(access.refusals()).isEmpty();
+        assertThat(access.isOpen()).isEqualTo(isOpen);
+        assertThat(access.warnings()).hasSize(isOpen ? 1 : 0);
+        assertThat(settings.authentication().isEnabled()).isEqualTo(hasLogins);
+        assertThat(settings.clientTls().isEnabled()).isEqualTo(offersTls);
+        assertThat(settings.clientTls().isRequired()).isFalse();
+        assertThat(settings.internodeTls().isRequired()).isEqualTo(nodesNeedTls);
+    }
+
+    @Test
+    void anEmbeddedNodeOnANetworkIsRefusedToo() {
+        var everywhere = new InetSocketAddress(InetAddress.ofLiteral("0.0.0.0"), 9042);
+
+        assertThat(new NetworkAccess(settings("storage_port=0"), everywhere).refusals())
+                .singleElement()
+                .asString()
+                .contains("nativeAddress 0.0.0.0");
+    }
+
+    @Test
+    void anExistingNodeInventsNoSecretThatItsPeersLack() throws IOException {
+        Files.createFile(Files.createDirectories(data().resolve("metadata")).resolve("metadata.log"));
+        // While it was allowed to be open, it needed a certificate only for clients.
+        new GeneratedCertificates(settings("network allow password"), new SecureRandom()).store();
+
+        assertThat(new NetworkAccess(settings("network password")).refusals())
+                .singleElement()
+                .asString()
+                .contains("HELENUS_CLUSTER_SECRET", "allow_unauthenticated_access");
+    }
+
+    @Test
+    void theFirstNodeKeepsItsSecretWhenItGetsSeeds() throws IOException {
+        Files.createDirectories(data());
+        new GeneratedCertificates(settings("network password"), new SecureRandom()).store();
+        Path file = data().resolve("cluster-secret");
+        String secret = Files.readString(file);
+        Settings later = settings("network password seeds=192.0.2.2");
+
+        assertThat(new NetworkAccess(later).refusals()).isEmpty();
+        new GeneratedCertificates(later, new SecureRandom()).store();
+        assertThat(file).hasContent(secret);
+        assertThat(settings("cluster_secret=" + secret).clusterSecrets())
+                .containsExactly(secret.strip());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"my-short-secret", "aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa"})
+    void aGuessableSecretIsRefusedAndNotShown(String secret) {
+        assertThatThrownBy(() -> settings("HELENUS_CLUSTER_SECRET=" + secret))
+                .isInstanceOf(SettingsException.class)
+                .hasMessageContaining("at least 32 random characters")
+                .hasMessageContaining("HELENUS_CLUSTER_SECRET")
+                .hasMessageNotContaining(secret);
+        assertThat(settings("secret").toString()).doesNotContain(SECRET);
+    }
+}
