@@ -288,8 +288,8 @@ step_upgrade_0.2() { test/cluster/upgrade.sh --release 0.2 --first-address 127.0
 extended_step upgrade-0.3 900 'a rolling upgrade from release 0.3 under load'
 step_upgrade_0.3() { test/cluster/upgrade.sh --release 0.3 --first-address 127.0.22.1; }
 
-extended_step secure-switch 900 "the manual's switch of a running cluster to TLS and passwords"
-step_secure_switch() { test/cluster/secure.sh --first-address 127.0.23.1; }
+extended_step secure-switch 1200 "the manual's steps upgrade and close an open cluster of release 1.3 under load"
+step_secure_switch() { test/cluster/secure.sh; }
 
 extended_step passwords 600 'a password rotation under load, access key times and revoked certificates on three nodes'
 step_passwords() { test/cluster/passwords.py --first-address 127.0.187.1; }

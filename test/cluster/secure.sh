@@ -1,49 +1,42 @@
 #!/usr/bin/env bash
-# Runs the steps of "Securing a running cluster" in tools/manual/operate/secure.md on three nodes, under load at QUORUM
-# (UpgradeLoad.java). Exits with 1 if a request fails, a write is lost, or the cluster is not secure afterwards.
-#
-#   test/cluster/secure.sh [--first-address IP]
+# Runs the steps of "Closing a running cluster" in tools/manual/operate/secure.md, under load at QUORUM (UpgradeLoad.java).
+# The three nodes begin open, on release 1.3, in a network namespace. Exits with 1 if a request fails, a write is lost, or
+# the cluster is not closed afterwards.
 set -euo pipefail
-first_address=127.0.0.1
-if [ $# -eq 2 ] && [ "$1" = --first-address ]; then
-  first_address=$2
-elif [ $# -gt 0 ]; then
-  echo "Usage: $0 [--first-address IP]" >&2
-  exit 2
+first_address=10.23.0.1
+if [ -z "${OLD_CHECKOUT:-}" ]; then
+  "${BASH_SOURCE[0]%/*}/../../tools/bin/helenus" version >&2 # builds need the real network
+  OLD_CHECKOUT=$("${BASH_SOURCE[0]%/*}/release.sh" 1.3)
+  export OLD_CHECKOUT PATH=$PATH:/usr/sbin:/sbin
+  exec unshare --map-root-user --net "$0"
 fi
 cd "${BASH_SOURCE[0]%/*}"
 # shellcheck source=test/cluster/rolling.sh
 . ./rolling.sh
 use_nodes 4 # the last one is never admitted
+ip link set lo up
+for node in "${nodes[@]}"; do
+  ip address add "$node/24" dev lo
+done
 cd "$work"
 PATH=$root/tools/bin:$PATH
 
 # What the manual's commands use.
-export HOSTS=${nodes[0]},${nodes[1]},${nodes[2]} KEYSPACE=up APP_PASSWORD=App-$((RANDOM % 10000))-Secret-27
-export HELENUS_SUPERUSER_PASSWORD=super-$RANDOM$RANDOM
-export HELENUS_PASSWORD=$HELENUS_SUPERUSER_PASSWORD
-
-driver=-Ddatastax-java-driver.advanced
-load=(-Drounds=10 -Dpause.millis=40
-  "$driver.auth-provider.class=PlainTextAuthProvider" "$driver.auth-provider.username=app"
-  "$driver.auth-provider.password=$APP_PASSWORD")
+export CQLSH_HOST=${nodes[0]} KEYSPACE=up APP_PASSWORD=App-$((RANDOM % 10000))-Secret-27 PASSWORD=Super-Secret-$RANDOM
 
 rolling_restart() { # options
   local i
   for i in 0 1 2; do
-    restart "$i" 'has restarted' "$root" --config "security/${nodes[$i]}.yaml" "$@"
+    restart "$i" 'has restarted' "$root" "$@"
+    step "new ${nodes[$i]}" >/dev/null
   done
-}
-
-# The load creates its keyspace, so the first one's is dropped once it has been verified.
-restart_applications_with_tls() { # the authority's certificate
-  step 'end all writes of the plain application were found'
-  kill_node load
-  cqlsh --cqlshrc security/cqlshrc -e "DROP KEYSPACE $KEYSPACE"
-  "${java_client[0]%/*}/keytool" -importcert -noprompt -file "$1" -keystore trust.p12 -storepass public 2>/dev/null
-  start_load "${load[@]}" "$driver.ssl-engine-factory.class=DefaultSslEngineFactory" \
-    "$driver.ssl-engine-factory.truststore-path=trust.p12" "$driver.ssl-engine-factory.truststore-password=public"
-  step 'up the application uses TLS'
+  status=$(nodetool -h "${nodes[1]}" -u cassandra status)
+  if [[ $* = *allow_unauthenticated_access* ]]; then
+    grep -q "^Nodes with allow_unauthenticated_access.*: ${nodes[0]}, ${nodes[1]}, ${nodes[2]}$" <<<"$status" ||
+      fail "The status does not name the open nodes: $status"
+  elif grep -q allow_unauthenticated_access <<<"$status"; then
+    fail "The status names open nodes: $status"
+  fi
 }
 
 refused() { # what is tried, text of the refusal, command
@@ -54,25 +47,45 @@ refused() { # what is tried, text of the refusal, command
   grep -qF "$2" <<<"$output" || fail "$1 failed without \"$2\": $output"
 }
 
+files_of_node() { find "$work/2" -printf '%p %s %m %T@\n' | sort; }
+
+upgrade_is_refused() { # text of the refusal, variables
+  local before
+  before=$(files_of_node)
+  refused 'An upgrade without the setting' "$1" \
+    env "${@:2}" helenus server --data "$work/2" --address "${nodes[2]}" --seeds "${nodes[2]}" --dc dc1
+  [ "$before" = "$(files_of_node)" ] || fail 'A node that refused to start has changed its directory'
+}
+
 for i in 0 1 2; do
-  launch "$i" "$root"
+  launch "$i" "$OLD_CHECKOUT"
 done
 for i in 0 1 2; do
   await_ready "$i"
 done
-start_load "${load[@]}"
+stop_node 2
+upgrade_is_refused HELENUS_SUPERUSER_PASSWORD
+upgrade_is_refused HELENUS_CLUSTER_SECRET "HELENUS_SUPERUSER_PASSWORD=$PASSWORD"
+launch 2 "$OLD_CHECKOUT"
+await_ready 2
+
+driver=-Ddatastax-java-driver.advanced.auth-provider
+start_load -Dlevel=9 -Drounds=10 -Dpause.millis=40 \
+  "$driver.class=PlainTextAuthProvider" "$driver.username=app" "$driver.password=$APP_PASSWORD"
+for node in "${nodes[@]:0:3}"; do
+  step "old $node" >/dev/null
+done
 step 'up the cluster is open'
 
 sed -n '/^<!-- ci:secure -->$/,/^<!-- ci:end -->$/p' "$root/tools/manual/operate/secure.md" | grep -v '^<!--\|^```' >manual.sh
 # shellcheck source=/dev/null
 . ./manual.sh
-step 'end all writes of the secure application were found'
+step 'end all acknowledged writes were found'
 
-launch 3 "$root"
-refused 'A plain client' 'Connection error' env -u HELENUS_PASSWORD cqlsh "${nodes[0]}" -e 'DESCRIBE KEYSPACES'
-await_output 0 'but this port requires TLS' "$work/0/logs/helenus.log"
-refused 'A wrong password' 'incorrect' cqlsh --cqlshrc security/cqlshrc -u app -p wrong -e 'DESCRIBE KEYSPACES'
-refused 'A statement without permission' 'Unauthorized' \
-  cqlsh --cqlshrc security/cqlshrc -u app -p "$APP_PASSWORD" -e 'CREATE ROLE intruder'
+refused 'A client without credentials' 'Connection error' env -u HELENUS_PASSWORD cqlsh -e 'DESCRIBE KEYSPACES'
+refused 'A wrong password' 'incorrect' cqlsh -u app -p wrong -e 'DESCRIBE KEYSPACES'
+refused 'A statement without permission' 'Unauthorized' cqlsh -u app -p "$APP_PASSWORD" -e 'CREATE ROLE intruder'
+SSL_CERTFILE=$work/2/ca.pem cqlsh --ssl -u app -p "$APP_PASSWORD" -e 'SELECT v FROM up.lwt' >/dev/null
+launch 3 "$OLD_CHECKOUT"
 await_output 3 'it requires TLS' "$work/3/logs/helenus.log"
-echo "The cluster is secure, after $SECONDS s"
+echo "The cluster is closed, after $SECONDS s"

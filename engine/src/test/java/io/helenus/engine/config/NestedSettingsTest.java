@@ -96,11 +96,12 @@ class NestedSettingsTest {
         assertThat(
                         problems(
                                 """
-                                client_encryption_options: {enabled: true}
+                                client_encryption_options: {enabled: true, certificate: c, require_client_auth: true}
                                 server_encryption_options: {internode_encryption: all, keystore: k}
                                 """))
                 .satisfiesExactly(
                         first -> assertThat(first).contains("keystore must name"),
-                        second -> assertThat(second).contains("truststore must name"));
+                        second -> assertThat(second).startsWith("client_encryption_options.truststore must name"),
+                        third -> assertThat(third).startsWith("server_encryption_options.truststore must name"));
     }
 }
