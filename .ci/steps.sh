@@ -190,7 +190,7 @@ step_lint() {
 step releases 1200 'builds the earlier releases, unless they are cached'
 step_releases() {
   local release
-  for release in 1.1 ${all:+1.2 1.0 0.3 0.2}; do
+  for release in 1.1 1.3 ${all:+1.2 1.0 0.3 0.2}; do
     test/cluster/release.sh "$release"
   done
 }
@@ -288,7 +288,7 @@ step_upgrade_0.2() { test/cluster/upgrade.sh --release 0.2 --first-address 127.0
 extended_step upgrade-0.3 900 'a rolling upgrade from release 0.3 under load'
 step_upgrade_0.3() { test/cluster/upgrade.sh --release 0.3 --first-address 127.0.22.1; }
 
-extended_step secure-switch 1200 "the manual's steps upgrade and close an open cluster of release 1.3 under load"
+step secure-switch 1200 "the manual's steps upgrade and close an open cluster of release 1.3 under load"
 step_secure_switch() { test/cluster/secure.sh; }
 
 extended_step passwords 600 'a password rotation under load, access key times and revoked certificates on three nodes'

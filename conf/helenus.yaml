@@ -550,7 +550,7 @@
 # oidc:
 #   # The OpenID Connect provider whose tokens are accepted as passwords, exactly as in their iss claim.
 #   issuer: ""
-#   # A token's aud claim must contain one of these.
+#   # A token's aud claim must contain one of these. In a token without aud, client_id must be one of them.
 #   audience: []
 #   # The claim that names the role. Choose one that users cannot edit.
 #   role_claim: sub
@@ -558,9 +558,9 @@
 #   create_roles: false
 #   # The claim that lists the groups. A dot in its name can descend into a nested object.
 #   groups_claim: groups
-#   # Entries of the form GROUP=ROLE. A session whose token has the group also has the role.
+#   # Entries of the form GROUP=ROLE. A session whose token has the group also has the role. Quote an entry with a comma.
 #   group_roles: []
-#   # Whether a connection is closed when its token expires. Otherwise the token matters only at login.
+#   # Whether a connection is closed within 30 s after its token expires. Otherwise the token matters only at login.
 #   close_on_expiry: true
 #   # A JSON Web Key Set to read the keys from, instead of the issuer's discovery document.
 #   jwks_file: ""

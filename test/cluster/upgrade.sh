@@ -85,18 +85,18 @@ roll_back_roles() {
     CREATE ACCESS KEY 'before' FOR app WITH SECRET = 'secret-of-the-old-release'"
   stop_node roles
   start_node roles "${options[@]}" "${hold[@]}"
-  "${cqlsh[@]}" -u cassandra -e "ALTER ROLE app WITH PASSWORD = 'second';
+  "${cqlsh[@]}" -u cassandra -e "ALTER ROLE app WITH PASSWORD = 'the second one';
     CREATE ACCESS KEY 'during' FOR app WITH SECRET = 'secret-of-the-new-release'"
   curl -fsS -o /dev/null --noproxy '*' --aws-sigv4 aws:amz:us-east-1:dynamodb -u during:secret-of-the-new-release -d '{}' \
     -H 'Content-Type: application/x-amz-json-1.0' -H 'X-Amz-Target: DynamoDB_20120810.ListTables' "http://${nodes[3]}:8000/"
-  for statement in "ROLE app WITH VALID UNTIL '2099-01-01'" "ROLE app WITH PASSWORD = 'third' AND OVERLAP = 1h" \
+  for statement in "ROLE app WITH VALID UNTIL '2099-01-01'" "ROLE app WITH PASSWORD = 'the third one' AND OVERLAP = 1h" \
     "ACCESS KEY 'during' WITH VALID UNTIL '2099-01-01'"; do
     shown=$("${cqlsh[@]}" -u cassandra -e "ALTER $statement" 2>&1) && fail "A held upgrade accepts ALTER $statement"
     grep -q 'feature level 9' <<<"$shown" || fail "The error does not name its cause: $shown"
   done
   kill_node roles
   helenus=$old/tools/bin/helenus start_node roles "${options[@]}"
-  shown=$(HELENUS_PASSWORD=second "${cqlsh[@]}" -u app -e 'LIST ACCESS KEYS')
+  shown=$(HELENUS_PASSWORD='the second one' "${cqlsh[@]}" -u app -e 'LIST ACCESS KEYS')
   [[ $shown = *before*during* ]] || fail "The rollback has lost an access key: $shown"
   stop_node roles
   echo 'Passwords and access keys have rolled back'

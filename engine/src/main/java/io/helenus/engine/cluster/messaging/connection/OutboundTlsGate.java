@@ -20,6 +20,7 @@ import org.slf4j.LoggerFactory;
 /// address that was dialled. Runs on the connection's event loop.
 final class OutboundTlsGate extends ChannelInboundHandlerAdapter {
     private static final Logger LOG = LoggerFactory.getLogger(OutboundTlsGate.class);
+    private static final String SAME_CREDENTIALS = " (compare the two nodes' cluster_secret and server_encryption_options)";
 
     private final Endpoint to;
     private final PeerVerifier verifier;
@@ -48,9 +49,8 @@ final class OutboundTlsGate extends ChannelInboundHandlerAdapter {
             fail(
                     context,
                     TlsFailures.isTls(cause) && context.channel().isActive()
-                            ? TlsFailures.describe(cause)
-                            : "it closed the connection; it may not have TLS enabled"
-                                    + " (server_encryption_options)");
+                            ? TlsFailures.describe(cause) + SAME_CREDENTIALS
+                            : "it closed the connection; it may not have TLS enabled" + SAME_CREDENTIALS);
             return;
         }
         List<X509Certificate> chain = TlsSessions.peerCertificates(context.channel());
