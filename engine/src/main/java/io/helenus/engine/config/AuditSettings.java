@@ -46,7 +46,7 @@ final class AuditSettings {
                                         .resolve(defaults.directory()));
         keyspaces = selection("keyspaces", names(), defaults.filter().keyspaces());
         categories = selection("categories", categories(), defaults.filter().categories());
-        users = selection("users", names(), defaults.filter().users());
+        users = selection("users", roles(), defaults.filter().users());
         recordsKeys = add("record_keys", ValueKind.booleans(), defaults.recordsKeys());
         rollCycle = add("roll_cycle", rollCycles(), defaults.rollCycle());
         block = add("block", ValueKind.booleans(), defaults.block());
@@ -107,9 +107,18 @@ final class AuditSettings {
 
     private static ValueKind<Set<String>> names() {
         return new ValueKind<>(
-                (text, machine) -> Set.copyOf(ValueKind.textLists().reader().read(text, machine)),
+                (text, _) ->
+                        ListText.words(text).stream()
+                                .filter(name -> !name.isEmpty())
+                                .collect(Collectors.toUnmodifiableSet()),
                 AuditSettings::joined,
                 true);
+    }
+
+    /// The name of a role may contain a comma.
+    private static ValueKind<Set<String>> roles() {
+        return new ValueKind<>(
+                (text, _) -> Set.copyOf(ListText.split(text)), AuditSettings::joined, true);
     }
 
     private static ValueKind<Set<AuditCategory>> categories() {
@@ -127,7 +136,7 @@ final class AuditSettings {
     }
 
     private static String joined(Set<?> values) {
-        return values.stream().map(Object::toString).sorted().collect(Collectors.joining(","));
+        return ListText.join(values.stream().map(Object::toString).sorted());
     }
 
     private static ValueKind<RollCycle> rollCycles() {

@@ -159,8 +159,8 @@ public final class GuardrailSettings {
             throws InvalidValueException {
         Set<ConsistencyLevel> levels = EnumSet.noneOf(ConsistencyLevel.class);
         try {
-            for (String part : text.isBlank() ? new String[0] : text.split(",", -1)) {
-                levels.add(ConsistencyLevel.valueOf(part.strip().toUpperCase(Locale.ROOT)));
+            for (String part : ListText.words(text)) {
+                levels.add(ConsistencyLevel.valueOf(part.toUpperCase(Locale.ROOT)));
             }
         } catch (IllegalArgumentException _) {
             throw new InvalidValueException(

@@ -5,10 +5,15 @@ import io.helenus.engine.server.oidc.OidcOptions;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// The settings of OpenID Connect.
 final class OidcSettings {
+    /// The end of an unquoted `CN=Sales,DC=example=reader`, which would give the group `CN` the role `Sales`.
+    private static final Pattern SPLIT_DN =
+            Pattern.compile("(?i)(cn|ou|dc|o|l|st|uid)=[^=,]*,(cn|ou|dc|o|c)=[^=,]*=[^=,]*");
+
     private final Setting<Optional<String>> issuer =
             Setting.of("oidc.issuer", ValueKind.optionalTexts(), Optional.empty());
     private final Setting<List<String>> audience =
@@ -71,10 +76,18 @@ final class OidcSettings {
         if (!values.get(scopes).contains("openid")) {
             problems.add("oidc.scopes must contain openid");
         }
+        String previous = "";
         for (String entry : values.get(groupRoles)) {
             if (groupRole(entry) == null) {
                 problems.add("oidc.group_roles has '%s', must be GROUP=ROLE".formatted(entry));
+            } else if (SPLIT_DN.matcher(previous + "," + entry).matches()) {
+                problems.add(
+                        ("oidc.group_roles has the entries '%s' and '%s', which look like parts of one distinguished"
+                                        + " name; make the whole GROUP=ROLE one list element, in double quotes")
+                                .formatted(previous, entry));
+                return;
             }
+            previous = entry;
         }
     }
 

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Compose;
 import org.snakeyaml.engine.v2.exceptions.Mark;
@@ -30,7 +29,7 @@ final class SettingsFile {
     /// One value of a file or of the command line.
     ///
     /// @param text empty for a YAML null, which only a `cassandra.yaml` may have
-    /// @param list whether it was written as a list; its elements are then separated by commas
+    /// @param list whether it was written as a list; the text is then a [ListText]
     /// @param origin where: "conf/helenus.yaml, line 12"
     record Entry(String name, String text, boolean list, String origin) {
         boolean isEmpty() {
@@ -191,9 +190,7 @@ final class SettingsFile {
     }
 
     private static String joined(SequenceNode list) {
-        return list.getValue().stream()
-                .map(node -> ((ScalarNode) node).getValue())
-                .collect(Collectors.joining(","));
+        return ListText.join(list.getValue().stream().map(node -> ((ScalarNode) node).getValue()));
     }
 
     private String origin(Optional<Mark> mark) {

@@ -23,12 +23,13 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// How the values of a setting are written.
 ///
 /// @param reader text to value
 /// @param writer value to the text that reads as the same value
-/// @param list whether the setting is a list: its text is then the elements, separated by commas
+/// @param list whether the setting is a list: its text is then a [ListText]
 /// @param trait how the text is treated before it is read, and in errors
 public record ValueKind<T>(
         Reader<T> reader, Function<T, String> writer, boolean list, Trait trait) {
@@ -104,12 +105,12 @@ public record ValueKind<T>(
         return new ValueKind<>(
                 (text, machine) -> {
                     List<Path> paths = new ArrayList<>();
-                    for (String part : textLists().reader().read(text, machine)) {
+                    for (String part : ListText.split(text)) {
                         paths.add(path(part, machine));
                     }
                     return List.copyOf(paths);
                 },
-                paths -> paths.stream().map(Path::toString).collect(Collectors.joining(",")),
+                paths -> ListText.join(paths.stream()),
                 true,
                 Trait.FILE);
     }
@@ -125,13 +126,7 @@ public record ValueKind<T>(
     /// Texts in the given order; an empty text is none.
     static ValueKind<List<String>> textLists() {
         return new ValueKind<>(
-                (text, _) ->
-                        Arrays.stream(text.split(",", -1))
-                                .map(String::strip)
-                                .filter(part -> !part.isEmpty())
-                                .toList(),
-                texts -> String.join(",", texts),
-                true);
+                (text, _) -> ListText.split(text), texts -> ListText.join(texts.stream()), true);
     }
 
     /// A port; an empty text is none.
@@ -416,8 +411,8 @@ public record ValueKind<T>(
         return new ValueKind<>(
                 (text, machine) -> {
                     TreeSet<String> names = new TreeSet<>();
-                    for (String part : text.isBlank() ? new String[0] : text.split(",", -1)) {
-                        names.add(single.reader().read(part.strip(), machine));
+                    for (String part : ListText.words(text)) {
+                        names.add(single.reader().read(part, machine));
                     }
                     return List.copyOf(names);
                 },
@@ -460,10 +455,11 @@ public record ValueKind<T>(
     static ValueKind<Path> singlePaths() {
         return new ValueKind<>(
                 (text, machine) -> {
-                    check(!text.contains(","), "a list of one directory");
-                    return path(text, machine);
+                    List<String> paths = ListText.split(text);
+                    check(paths.size() <= 1, "a list of one directory");
+                    return path(paths.isEmpty() ? "" : paths.getFirst(), machine);
                 },
-                Path::toString,
+                path -> ListText.join(Stream.of(path)),
                 true);
     }
 
@@ -494,7 +490,7 @@ public record ValueKind<T>(
         return new ValueKind<>(
                 (text, _) -> {
                     Set<InetSocketAddress> nodes = new LinkedHashSet<>();
-                    for (String part : text.split("[,\\s]", -1)) {
+                    for (String part : ListText.words(text.replaceAll("\\s", ","))) {
                         if (!part.isEmpty()) {
                             nodes.add(node(part));
                         }
@@ -547,8 +543,8 @@ public record ValueKind<T>(
         return new ValueKind<>(
                 (text, _) -> {
                     TreeSet<Long> tokens = new TreeSet<>();
-                    for (String part : text.isBlank() ? new String[0] : text.split(",", -1)) {
-                        check(tokens.add(token(part.strip(), wanted)), wanted);
+                    for (String part : ListText.words(text)) {
+                        check(tokens.add(token(part, wanted)), wanted);
                     }
                     return List.copyOf(tokens);
                 },

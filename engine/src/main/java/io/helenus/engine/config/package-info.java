@@ -19,7 +19,7 @@
 /// |---|---|
 /// | size | `512KiB`, `32MiB`, `8GiB`; a bare number only if it is 0 |
 /// | duration | `500us`, `10ms`, `10s`, `5m`, `2h`, `1d`; a bare number only if it is 0 |
-/// | list | a YAML list; on the command line separated by commas |
+/// | list | a YAML list; on the command line separated by commas, with double quotes around an element that has one |
 /// | section | a nested YAML map; on the command line `section.name=value` |
 /// | file | a path, relative to the folder of the settings file that names it |
 /// | secret | any text; shown as `<REDACTED>` |
