@@ -4,6 +4,8 @@ import com.datastax.oss.driver.api.core.DefaultConsistencyLevel;
 import io.helenus.shell.client.ClientFactory.Target;
 import io.helenus.shell.client.CqlClient.Page;
 import io.helenus.shell.client.CqlClient.Request;
+import io.helenus.shell.oidc.TokenFile;
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -19,11 +21,15 @@ public final class ClientHolder implements AutoCloseable {
     private Target target;
     private CqlClient client;
 
+    /// If the target has a token file, its token when the connection was opened.
+    private @Nullable String token;
+
     /// @throws CqlException if there is no connection
     public ClientHolder(ClientFactory factory, Target target) {
         this.factory = factory;
         this.target = target;
         this.client = factory.connect(target);
+        token = target.password();
     }
 
     public CqlClient client() {
@@ -67,6 +73,21 @@ public final class ClientHolder implements AutoCloseable {
     /// Goes on as another user, in the same keyspace; as the old one if that fails.
     public void login(String username, String password) {
         reconnect(target.host(), target.port(), username, password);
+    }
+
+    /// Replaces the connection if its token has been renewed, which happens before the token expires. The node would
+    /// otherwise close the connection at a random time, perhaps while a statement is sent. Call it between commands.
+    public void renewLogin() {
+        TokenFile tokens = target.tokens();
+        try {
+            String current = tokens == null ? null : tokens.token();
+            if (current != null && !current.equals(token)) {
+                reconnect(target.host(), target.port(), target.username(), target.password());
+                token = current;
+            }
+        } catch (IOException | CqlException _) {
+            // The old connection may still work. If it does not, the statement reports the cause.
+        }
     }
 
     /// Connects to `node` with the same user and keyspace, unless a connection to it is open.

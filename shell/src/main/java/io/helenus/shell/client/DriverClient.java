@@ -1,10 +1,12 @@
 package io.helenus.shell.client;
 
+import com.datastax.oss.driver.api.core.AllNodesFailedException;
 import com.datastax.oss.driver.api.core.CqlIdentifier;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.config.DefaultDriverOption;
 import com.datastax.oss.driver.api.core.config.DriverConfigLoader;
 import com.datastax.oss.driver.api.core.config.ProgrammaticDriverConfigLoaderBuilder;
+import com.datastax.oss.driver.api.core.connection.ClosedConnectionException;
 import com.datastax.oss.driver.api.core.cql.AsyncResultSet;
 import com.datastax.oss.driver.api.core.cql.ColumnDefinition;
 import com.datastax.oss.driver.api.core.cql.ExecutionInfo;
@@ -14,6 +16,7 @@ import com.datastax.oss.driver.api.core.loadbalancing.NodeDistance;
 import com.datastax.oss.driver.api.core.metadata.EndPoint;
 import com.datastax.oss.driver.api.core.metadata.Node;
 import com.datastax.oss.driver.api.core.metadata.TokenMap;
+import com.datastax.oss.driver.api.core.servererrors.CoordinatorException;
 import com.datastax.oss.driver.internal.core.connection.ConstantReconnectionPolicy;
 import com.datastax.oss.driver.internal.core.loadbalancing.DcInferringLoadBalancingPolicy;
 import com.datastax.oss.driver.internal.core.metadata.DefaultEndPoint;
@@ -22,6 +25,7 @@ import io.helenus.shell.client.ClientFactory.Target;
 import io.helenus.shell.client.CqlClient.Column;
 import io.helenus.shell.client.CqlClient.Page;
 import io.helenus.shell.client.CqlClient.Request;
+import io.helenus.shell.oidc.TokenFile;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -176,7 +180,47 @@ public final class DriverClient implements CqlClient {
                 info.getWarnings(),
                 info.getTracingId(),
                 info.isSchemaInAgreement(),
-                result.hasMorePages() ? () -> page(await(result.fetchNextPage())) : null);
+                result.hasMorePages() ? () -> nextPage(result) : null);
+    }
+
+    /// A result can outlast the token of its connection. The driver then reconnects with a new token, and reading a page
+    /// again is safe.
+    private Page nextPage(AsyncResultSet result) throws InterruptedException {
+        long retries =
+                target.tokens() == null
+                        ? 0
+                        : 1 + target.connectTimeout().dividedBy(RECONNECT_DELAY);
+        for (long retry = 0; ; retry++) {
+            try {
+                return page(await(result.fetchNextPage()));
+            } catch (CqlException e) {
+                if (retry == retries || !isConnectionLost(e.getCause())) {
+                    throw e;
+                }
+                Thread.sleep(RECONNECT_DELAY);
+            }
+        }
+    }
+
+    private static boolean isConnectionLost(@Nullable Throwable failure) {
+        return failure instanceof ClosedConnectionException
+                || (failure instanceof AllNodesFailedException all
+                        && all.getAllErrors().values().stream()
+                                .flatMap(List::stream)
+                                .noneMatch(CoordinatorException.class::isInstance));
+    }
+
+    /// The driver only logs why it cannot log in again.
+    private void requireToken() {
+        TokenFile tokens = target.tokens();
+        try {
+            if (tokens != null) {
+                var _ = tokens.token();
+            }
+        } catch (IOException e) {
+            throw new CqlException(
+                    "Connection error: " + e.getMessage(), String.valueOf(e.getMessage()), e);
+        }
     }
 
     private AsyncResultSet await(CompletionStage<AsyncResultSet> stage)
@@ -186,6 +230,9 @@ public final class DriverClient implements CqlClient {
             return future.get();
         } catch (ExecutionException e) {
             Throwable cause = e.getCause();
+            if (isConnectionLost(cause)) {
+                requireToken();
+            }
             throw DriverErrors.executing(
                     target, cause == null ? e : cause, failures.getAndSet(null));
         } catch (InterruptedException e) {

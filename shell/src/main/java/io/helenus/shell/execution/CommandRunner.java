@@ -122,6 +122,9 @@ public final class CommandRunner implements AutoCloseable {
         if (command.isQuery()) {
             lastQuery = command;
         }
+        if (!(command instanceof Command.Exit)) {
+            holder.renewLogin();
+        }
         if (typed && mayBeLong(command)) {
             output.beginPager();
         }
@@ -272,6 +275,7 @@ public final class CommandRunner implements AutoCloseable {
             for (long run = 1; output.wantsMore(); run++) {
                 output.say("");
                 sayNow("Every " + seconds + " s, run " + run + " (Ctrl-C stops)");
+                holder.renewLogin();
                 if (query instanceof Command.ShowTables(String keyspace)) {
                     statements.showTables(keyspace, false);
                 } else if (query instanceof Command.Plugin(String keyword, String text)) {
