@@ -47,12 +47,13 @@ final class TokenSettingsTest {
 
     private Path save(long secondsLeft) throws IOException {
         Path file = home.resolve(".helenus/token");
-        new TokenFile(file)
+        new TokenFile(file, Map.of())
                 .save(
                         new TokenFile.Login(
-                                "https://id.invalid",
-                                "cli",
+                                new IdentityProvider.Client(
+                                        "https://id.invalid", "cli", null, null),
                                 "openid",
+                                "",
                                 List.of("127.0.0.1", "db.invalid")),
                         new IdentityProvider.Tokens(
                                 TOKEN, null, Instant.now().getEpochSecond() + secondsLeft));

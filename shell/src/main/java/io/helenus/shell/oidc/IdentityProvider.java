@@ -1,32 +1,44 @@
 package io.helenus.shell.oidc;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
+import io.helenus.tls.HttpRoute;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.net.HttpURLConnection;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
-import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
-import java.util.stream.Collectors;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// An OpenID Connect provider, as a public client uses it. No message of an exception contains a token.
+/// An OpenID Connect provider, as a command-line client uses it. No message of an exception contains a token or secret.
 public final class IdentityProvider {
-    private static final int TIMEOUT_MILLIS = 10_000;
-    private static final int BYTES_MAX = 1 << 20;
+    /// For a provider without the device flow. The port is fixed because some providers compare it with the registered one.
+    public static final String DEFAULT_REDIRECT_URI = "http://localhost:8400/callback";
+
+    private static final String DEVICE_ENDPOINT = "device_authorization_endpoint";
+    private static final String TOKEN_ENDPOINT = "token_endpoint";
     private static final long POLL_SECONDS = 5;
+    private static final Base64.Encoder BASE64_URL = Base64.getUrlEncoder().withoutPadding();
+
+    /// A client's registration at a provider.
+    ///
+    /// @param secret null for a public client
+    /// @param caFile the certificates to trust for the provider; null for Java's trust store
+    public record Client(String issuer, String id, @Nullable String secret, @Nullable Path caFile) {
+        @Override
+        public String toString() {
+            return "Client[issuer=" + issuer + ", id=" + id + "]";
+        }
+    }
 
     /// @param refreshToken null if the provider has issued none
     /// @param expiresSeconds of the ID token, since 1970
@@ -37,16 +49,29 @@ public final class IdentityProvider {
         }
     }
 
+    /// Waits between two polls.
+    @FunctionalInterface
+    public interface Pause {
+        void sleep(long nanos) throws InterruptedException;
+    }
+
+    private final Client client;
     private final String issuer;
-    private final String clientId;
+    private final ProviderHttp http;
     private final Map<String, String> discovery;
 
     /// Fetches the discovery document.
-    public IdentityProvider(String issuer, String clientId) throws IOException {
-        this.issuer = issuer;
-        this.clientId = clientId;
+    ///
+    /// @param variables the environment, for its proxy
+    public IdentityProvider(Client client, Map<String, String> variables) throws IOException {
+        this.client = client;
+        issuer = client.issuer();
+        http = new ProviderHttp(HttpRoute.of(variables, client.caFile()));
         discovery =
-                request(issuer.replaceFirst("/$", "") + "/.well-known/openid-configuration", null);
+                http.get(
+                        secure(
+                                issuer.replaceFirst("/$", "")
+                                        + "/.well-known/openid-configuration"));
         if (!issuer.equals(discovery.get("issuer"))) {
             throw new IOException(
                     "the discovery document of %s is for the issuer '%s'"
@@ -54,44 +79,153 @@ public final class IdentityProvider {
         }
     }
 
-    /// Runs the device flow of RFC 8628, until the user has decided or the code has expired.
+    public Client client() {
+        return client;
+    }
+
+    /// Google and Cognito refuse `offline_access`, and issue refresh tokens without it.
+    public String defaultScope() {
+        return supports("scopes_supported", "offline_access") ? "openid offline_access" : "openid";
+    }
+
+    /// True also if the discovery document has no such list.
+    private boolean supports(String list, String value) {
+        return List.of(discovery.getOrDefault(list, value).split(" ", -1)).contains(value);
+    }
+
+    /// Runs the device flow, or the authorization code flow if the provider has no device flow. Both use PKCE, which a
+    /// provider may require of a client in every flow.
     ///
-    /// @param prompt shows the URL to open, and the code to enter or compare there
-    public Tokens logIn(String scope, BiConsumer<String, String> prompt)
+    /// @param redirectUri if not empty, chooses the authorization code flow
+    /// @param prompt shows the user what to do
+    public Tokens logIn(String scope, String redirectUri, Consumer<String> prompt, Pause pause)
             throws IOException, InterruptedException {
-        Map<String, String> device = post("device_authorization_endpoint", Map.of("scope", scope));
+        String verifier = random();
+        Map<String, String> request =
+                Map.of(
+                        "scope",
+                        scope,
+                        "code_challenge",
+                        challenge(verifier),
+                        "code_challenge_method",
+                        "S256");
+        Map<String, String> response =
+                redirectUri.isEmpty() && discovery.containsKey(DEVICE_ENDPOINT)
+                        ? deviceFlow(request, verifier, prompt, pause)
+                        : codeFlow(
+                                request,
+                                verifier,
+                                redirectUri.isEmpty() ? DEFAULT_REDIRECT_URI : redirectUri,
+                                prompt);
+        return tokens(response, null);
+    }
+
+    /// RFC 8628. It polls until the user has decided or the code has expired.
+    private Map<String, String> deviceFlow(
+            Map<String, String> request, String verifier, Consumer<String> prompt, Pause pause)
+            throws IOException, InterruptedException {
+        Map<String, String> device = post(DEVICE_ENDPOINT, request);
         Map<String, String> grant =
                 Map.of(
                         "grant_type",
                         "urn:ietf:params:oauth:grant-type:device_code",
                         "device_code",
-                        required(device, "device_code"));
-        String url = device.get("verification_uri_complete");
+                        required(device, "device_code"),
+                        "code_verifier",
+                        verifier);
+        // The second is Google's spelling.
+        String url =
+                device.getOrDefault("verification_uri_complete", device.get("verification_url"));
         prompt.accept(
-                shown(url == null ? required(device, "verification_uri") : url),
-                shown(required(device, "user_code")));
+                "Open %s and confirm the code %s"
+                        .formatted(
+                                shown(url == null ? required(device, "verification_uri") : url),
+                                shown(required(device, "user_code"))));
         long interval =
                 device.containsKey("interval")
                         ? Math.max(1, seconds(device, "interval"))
                         : POLL_SECONDS;
-        for (long left = seconds(device, "expires_in"); left > 0; left -= interval) {
-            TimeUnit.SECONDS.sleep(interval);
-            Map<String, String> response = post("token_endpoint", grant);
-            switch (response.getOrDefault("error", "")) {
-                case "authorization_pending" -> {}
-                case "slow_down" -> interval += POLL_SECONDS;
-                default -> {
-                    return tokens(response, null);
+        String lastFailure = "";
+        for (long left = seconds(device, "expires_in"); left > 0; ) {
+            pause.sleep(TimeUnit.SECONDS.toNanos(Math.min(interval, left)));
+            left -= interval;
+            try {
+                Map<String, String> response = post(TOKEN_ENDPOINT, grant);
+                switch (response.getOrDefault("error", "")) {
+                    case "authorization_pending" -> {}
+                    case "slow_down" -> interval += POLL_SECONDS;
+                    default -> {
+                        return response;
+                    }
                 }
+                lastFailure = "";
+            } catch (ProviderHttp.UnavailableException e) {
+                interval *= 2;
+                lastFailure = "; " + e.getMessage();
             }
         }
-        throw new IOException("the code expired before it was confirmed");
+        throw new IOException("the code expired before it was confirmed" + lastFailure);
     }
 
-    Tokens refresh(String refreshToken) throws IOException {
+    /// RFC 8252: the browser brings the code to a loopback port of this process.
+    private Map<String, String> codeFlow(
+            Map<String, String> request,
+            String verifier,
+            String redirectUri,
+            Consumer<String> prompt)
+            throws IOException, InterruptedException {
+        String state = random();
+        Map<String, String> query = new HashMap<>(request);
+        query.put("response_type", "code");
+        query.put("client_id", client.id());
+        query.put("redirect_uri", redirectUri);
+        query.put("state", state);
+        URI page = endpoint("authorization_endpoint");
+        Map<String, String> redirect;
+        try (RedirectListener listener = new RedirectListener(loopback(redirectUri), state)) {
+            prompt.accept(
+                    "Open %s%s%s in a browser on this machine. The provider must allow the redirect URI %s"
+                            .formatted(
+                                    page,
+                                    page.getRawQuery() == null ? "?" : "&",
+                                    ProviderHttp.encoded(query),
+                                    redirectUri));
+            redirect = listener.await();
+        }
+        String sender = redirect.getOrDefault("iss", issuer);
+        if (!sender.equals(issuer)) {
+            throw new IOException(
+                    "the browser returned from the issuer '%s', not from %s"
+                            .formatted(shown(sender), issuer));
+        }
+        return post(
+                TOKEN_ENDPOINT,
+                Map.of(
+                        "grant_type",
+                        "authorization_code",
+                        "code",
+                        required(redirect, "code"),
+                        "redirect_uri",
+                        redirectUri,
+                        "code_verifier",
+                        verifier));
+    }
+
+    /// Some providers return an ID token only if the request repeats the scope. Others refuse a scope that they did not
+    /// grant in full.
+    ///
+    /// @return the response, for [#tokens]; it may have a new refresh token even without an ID token
+    Map<String, String> refresh(String refreshToken, String scope) throws IOException {
         Map<String, String> grant =
-                Map.of("grant_type", "refresh_token", "refresh_token", refreshToken);
-        return tokens(post("token_endpoint", grant), refreshToken);
+                new HashMap<>(Map.of("grant_type", "refresh_token", "refresh_token", refreshToken));
+        grant.put("scope", scope);
+        Map<String, String> response = post(TOKEN_ENDPOINT, grant);
+        if ("invalid_scope".equals(response.get("error"))) {
+            grant.remove("scope");
+            response = post(TOKEN_ENDPOINT, grant);
+        }
+        requireSuccess(response);
+        return response;
     }
 
     /// Does nothing if the provider has no endpoint for it.
@@ -101,7 +235,7 @@ public final class IdentityProvider {
         }
     }
 
-    private Tokens tokens(Map<String, String> response, @Nullable String oldRefreshToken)
+    Tokens tokens(Map<String, String> response, @Nullable String oldRefreshToken)
             throws IOException {
         String token = required(response, "id_token");
         try {
@@ -109,7 +243,7 @@ public final class IdentityProvider {
             return new Tokens(
                     token,
                     response.getOrDefault("refresh_token", oldRefreshToken),
-                    seconds(members(claims), "exp"));
+                    seconds(ProviderHttp.members(claims), "exp"));
         } catch (IllegalArgumentException | IndexOutOfBoundsException | JsonProcessingException _) {
             throw new IOException("the ID token of " + issuer + " is not a signed JWT");
         }
@@ -119,14 +253,18 @@ public final class IdentityProvider {
         String error = response.get("error");
         if (error != null) {
             String description = response.get("error_description");
+            String reason = description == null ? error : error + ", " + description;
+            boolean lacksSecret =
+                    client.secret() == null
+                            && (error.equals("invalid_client") || reason.contains("client_secret"));
             throw new IOException(
-                    "%s refused the request: %s"
+                    "%s refused the request: %s%s"
                             .formatted(
                                     issuer,
-                                    shown(
-                                            description == null
-                                                    ? error
-                                                    : error + ", " + description)));
+                                    shown(reason),
+                                    lacksSecret
+                                            ? " (if the client has a secret, give it to `helenus login` with --client-secret-file)"
+                                            : ""));
         }
     }
 
@@ -149,68 +287,61 @@ public final class IdentityProvider {
 
     private Map<String, String> post(String endpoint, Map<String, String> parameters)
             throws IOException {
-        Map<String, String> all = new HashMap<>(parameters);
-        all.put("client_id", clientId);
-        return request(
-                required(discovery, endpoint),
-                all.entrySet().stream()
-                        .map(each ->
-                                each.getKey()
-                                        + "="
-                                        + URLEncoder.encode(
-                                                each.getValue(), StandardCharsets.UTF_8))
-                        .collect(Collectors.joining("&")));
+        Map<String, String> form = new HashMap<>(parameters);
+        form.put("client_id", client.id());
+        String secret = client.secret();
+        String authorization = null;
+        if (secret != null) {
+            if (supports("token_endpoint_auth_methods_supported", "client_secret_post")) {
+                form.put("client_secret", secret);
+            } else {
+                String pair =
+                        ProviderHttp.encoded(client.id()) + ":" + ProviderHttp.encoded(secret);
+                byte[] bytes = pair.getBytes(StandardCharsets.US_ASCII);
+                authorization = "Basic " + Base64.getEncoder().encodeToString(bytes);
+            }
+        }
+        return http.post(endpoint(endpoint), form, authorization);
     }
 
-    /// @param form null for a GET
-    /// @return the scalar members of the response, also of an OAuth error
-    private Map<String, String> request(String url, @Nullable String form) throws IOException {
-        HttpURLConnection http = (HttpURLConnection) secure(url).toURL().openConnection();
-        http.setConnectTimeout(TIMEOUT_MILLIS);
-        http.setReadTimeout(TIMEOUT_MILLIS);
-        http.setInstanceFollowRedirects(false);
-        http.setRequestProperty("Accept", "application/json");
-        try {
-            if (form != null) {
-                http.setDoOutput(true);
-                try (OutputStream out = http.getOutputStream()) {
-                    out.write(form.getBytes(StandardCharsets.UTF_8));
-                }
-            }
-            int status = http.getResponseCode();
-            InputStream body = status < 400 ? http.getInputStream() : http.getErrorStream();
-            Map<String, String> members =
-                    members(body == null ? new byte[0] : body.readNBytes(BYTES_MAX));
-            if (status != 200 && (form == null || !members.containsKey("error"))) {
-                throw new IOException("status " + status);
-            }
-            return members;
-        } catch (JsonProcessingException _) {
-            throw new IOException(
-                    "the response of %s (status %s) is not JSON"
-                            .formatted(url, http.getResponseCode()));
-        } catch (IOException e) {
-            throw new IOException("the request to %s failed: %s".formatted(url, e), e);
-        } finally {
-            http.disconnect();
-        }
+    private URI endpoint(String name) throws IOException {
+        return secure(required(discovery, name));
     }
 
     private URI secure(String url) throws IOException {
+        URI uri = parse(url);
+        if (uri == null
+                || !(url.startsWith("https:")
+                        || (issuer.startsWith("http:") && isPlainLoopback(uri)))) {
+            throw new IOException(
+                    "'%s' must be an HTTPS URL, or HTTP on a loopback address"
+                            .formatted(shown(url)));
+        }
+        return uri;
+    }
+
+    private static URI loopback(String redirectUri) throws IOException {
+        URI uri = parse(redirectUri);
+        if (uri == null || !isPlainLoopback(uri) || uri.getPort() < 1) {
+            throw new IOException(
+                    "the redirect URI is '%s', must be HTTP on a loopback address with a port, such as %s"
+                            .formatted(shown(redirectUri), DEFAULT_REDIRECT_URI));
+        }
+        return uri;
+    }
+
+    /// Null unless it is a URL with a host and a possible port.
+    private static @Nullable URI parse(String url) {
         try {
             URI uri = new URI(url);
-            if (uri.getHost() != null
-                    && (url.startsWith("https:")
-                            || (url.startsWith("http:")
-                                    && issuer.startsWith("http:")
-                                    && isLoopback(uri.getHost())))) {
-                return uri;
-            }
+            return uri.getHost() == null || uri.getPort() > 0xFFFF ? null : uri;
         } catch (URISyntaxException _) {
-            // reported below
+            return null;
         }
-        throw new IOException(
-                "'%s' must be an HTTPS URL, or HTTP on a loopback address".formatted(shown(url)));
+    }
+
+    private static boolean isPlainLoopback(URI uri) {
+        return "http".equals(uri.getScheme()) && isLoopback(uri.getHost());
     }
 
     /// It resolves no name.
@@ -222,20 +353,20 @@ public final class IdentityProvider {
         }
     }
 
-    private static Map<String, String> members(byte[] json) throws IOException {
-        Map<String, String> members = new HashMap<>();
-        try (JsonParser parser = new JsonFactory().createParser(json)) {
-            boolean isObject = parser.nextToken() == JsonToken.START_OBJECT;
-            while (isObject && parser.nextToken() == JsonToken.FIELD_NAME) {
-                String name = parser.currentName();
-                JsonToken value = Objects.requireNonNull(parser.nextToken());
-                if (value.isScalarValue() && value != JsonToken.VALUE_NULL) {
-                    members.put(name, parser.getText());
-                }
-                parser.skipChildren();
-            }
+    private static String random() {
+        byte[] bytes = new byte[32];
+        new SecureRandom().nextBytes(bytes);
+        return BASE64_URL.encodeToString(bytes);
+    }
+
+    private static String challenge(String verifier) {
+        try {
+            return BASE64_URL.encodeToString(
+                    MessageDigest.getInstance("SHA-256")
+                            .digest(verifier.getBytes(StandardCharsets.US_ASCII)));
+        } catch (NoSuchAlgorithmException e) {
+            throw new AssertionError("every JDK has SHA-256", e);
         }
-        return members;
     }
 
     /// Without control characters, which a terminal would obey.

@@ -13,13 +13,16 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// A file with a token; the package has its format. It is read for each connection, so a replaced token takes effect.
 /// Any thread.
-public record TokenFile(Path path) {
+///
+/// @param variables the environment, for the proxy of a refresh
+public record TokenFile(Path path, Map<String, String> variables) {
     /// Names another file than `~/.helenus/token`.
     public static final String VARIABLE = "HELENUS_TOKEN_FILE";
 
@@ -36,7 +39,10 @@ public record TokenFile(Path path) {
     private static final Object REFRESH = new Object();
 
     /// The arguments of `helenus login`.
-    public record Login(String issuer, String clientId, String scope, List<String> hosts) {
+    ///
+    /// @param redirectUri empty unless the user chose the authorization code flow
+    public record Login(
+            IdentityProvider.Client client, String scope, String redirectUri, List<String> hosts) {
         public boolean isFor(String host) {
             return hosts.stream()
                     .anyMatch(each -> canonical(each).equalsIgnoreCase(canonical(host)));
@@ -53,13 +59,19 @@ public record TokenFile(Path path) {
     }
 
     private static @Nullable Login login(Properties saved) {
-        return saved.containsKey("issuer")
-                ? new Login(
+        if (!saved.containsKey("issuer")) {
+            return null;
+        }
+        String caFile = saved.getProperty("ca_file");
+        return new Login(
+                new IdentityProvider.Client(
                         saved.getProperty("issuer"),
                         saved.getProperty("client_id", ""),
-                        saved.getProperty("scope", ""),
-                        List.of(saved.getProperty("hosts", "").split(",", -1)))
-                : null;
+                        saved.getProperty("client_secret"),
+                        caFile == null ? null : Path.of(caFile)),
+                saved.getProperty("scope", ""),
+                saved.getProperty("redirect_uri", ""),
+                List.of(saved.getProperty("hosts", "").split(",", -1)));
     }
 
     /// The token, after a refresh if it is about to expire.
@@ -102,8 +114,15 @@ public record TokenFile(Path path) {
         if (login == null || refreshToken == null) {
             throw new IOException("the provider has issued no refresh token");
         }
-        IdentityProvider.Tokens tokens =
-                new IdentityProvider(login.issuer(), login.clientId()).refresh(refreshToken);
+        IdentityProvider provider = new IdentityProvider(login.client(), variables);
+        Map<String, String> response = provider.refresh(refreshToken, login.scope());
+        if (!response.getOrDefault(REFRESH_TOKEN, refreshToken).equals(refreshToken)) {
+            // The provider may have invalidated the old one, even if its response has no usable ID
+            // token.
+            saved.setProperty(REFRESH_TOKEN, response.get(REFRESH_TOKEN));
+            write(saved);
+        }
+        IdentityProvider.Tokens tokens = provider.tokens(response, refreshToken);
         save(login, tokens);
         return tokens.idToken();
     }
@@ -146,8 +165,16 @@ public record TokenFile(Path path) {
 
     public void save(Login login, IdentityProvider.Tokens tokens) throws IOException {
         Properties saved = new Properties();
-        saved.setProperty("issuer", login.issuer());
-        saved.setProperty("client_id", login.clientId());
+        IdentityProvider.Client client = login.client();
+        saved.setProperty("issuer", client.issuer());
+        saved.setProperty("client_id", client.id());
+        if (client.secret() != null) {
+            saved.setProperty("client_secret", client.secret());
+        }
+        if (client.caFile() != null) {
+            saved.setProperty("ca_file", client.caFile().toString());
+        }
+        saved.setProperty("redirect_uri", login.redirectUri());
         saved.setProperty("scope", login.scope());
         saved.setProperty("hosts", String.join(",", login.hosts()));
         saved.setProperty(ID_TOKEN, tokens.idToken());
@@ -155,6 +182,10 @@ public record TokenFile(Path path) {
         if (tokens.refreshToken() != null) {
             saved.setProperty(REFRESH_TOKEN, tokens.refreshToken());
         }
+        write(saved);
+    }
+
+    private void write(Properties saved) throws IOException {
         Path directory = Files.createDirectories(path.toAbsolutePath().getParent());
         Path temporary = Files.createTempFile(directory, "token", ".tmp"); // has the mode 600
         try {
@@ -175,7 +206,7 @@ public record TokenFile(Path path) {
         String refreshToken = saved.getProperty(REFRESH_TOKEN);
         if (login != null && refreshToken != null) {
             try {
-                new IdentityProvider(login.issuer(), login.clientId()).revoke(refreshToken);
+                new IdentityProvider(login.client(), variables).revoke(refreshToken);
             } catch (IOException e) {
                 throw new IOException(
                         "deleted %s, but its refresh token is not revoked: %s"
@@ -183,5 +214,11 @@ public record TokenFile(Path path) {
                         e);
             }
         }
+    }
+
+    /// Omits the variables, which may have passwords.
+    @Override
+    public String toString() {
+        return "TokenFile[" + path + "]";
     }
 }

@@ -55,7 +55,7 @@ public record ShellEnvironment(
     /// The file of `helenus login`, which need not exist.
     public TokenFile tokenFile() {
         String named = variables.getOrDefault(TokenFile.VARIABLE, "");
-        return new TokenFile(path(named.isEmpty() ? "~/.helenus/token" : named));
+        return new TokenFile(path(named.isEmpty() ? "~/.helenus/token" : named), variables);
     }
 
     public ShellEnvironment withVariables(Map<String, String> replacement) {

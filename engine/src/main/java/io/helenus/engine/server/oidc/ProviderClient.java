@@ -3,8 +3,7 @@ package io.helenus.engine.server.oidc;
 import io.helenus.engine.util.background.Scheduler;
 import io.helenus.engine.util.json.Json;
 import io.helenus.engine.util.metrics.LogText;
-import io.helenus.tls.KeyStoreSource;
-import io.helenus.tls.KeyStores;
+import io.helenus.tls.HttpRoute;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
@@ -16,16 +15,13 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.X509Certificate;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 
 /// Reads the issuer's key set, from `oidc.jwks_file` or through the discovery document. It blocks, and follows no redirect.
+/// Requests go through the proxy that the environment names.
 final class ProviderClient {
     private static final int BYTES_MAX = 1 << 20;
     private static final int FETCH_SECONDS_MAX = 10;
@@ -35,9 +31,11 @@ final class ProviderClient {
     record Published(String jwks, SignIn.@Nullable Endpoints endpoints) {}
 
     private final OidcOptions options;
+    private final Map<String, String> variables;
     private final Scheduler timer;
 
-    ProviderClient(OidcOptions options, Scheduler timer) {
+    ProviderClient(OidcOptions options, Map<String, String> variables, Scheduler timer) {
+        this.variables = variables;
         this.options = options;
         this.timer = timer;
     }
@@ -51,7 +49,10 @@ final class ProviderClient {
             }
         }
         AtomicBoolean isLate = new AtomicBoolean();
-        try (HttpClient http = newClient()) {
+        HttpRoute route = HttpRoute.of(variables, options.caFile());
+        // A client for one fetch, so that none has threads in between and a changed oidc.ca_file
+        // takes effect.
+        try (HttpClient http = route.clientBuilder().build()) {
             // The client's own timeouts do not cover a body that arrives slowly.
             timer.after(
                     TimeUnit.SECONDS.toNanos(FETCH_SECONDS_MAX),
@@ -59,7 +60,7 @@ final class ProviderClient {
                         isLate.set(true);
                         http.shutdownNow();
                     });
-            return discover(http);
+            return discover(http, route);
         } catch (IOException e) {
             throw isLate.get()
                     ? new IOException("no response within " + FETCH_SECONDS_MAX + " s", e)
@@ -67,12 +68,12 @@ final class ProviderClient {
         }
     }
 
-    private Published discover(HttpClient http) throws IOException {
+    private Published discover(HttpClient http, HttpRoute route) throws IOException {
         URI url =
                 URI.create(
                         options.issuer().replaceFirst("/$", "")
                                 + "/.well-known/openid-configuration");
-        if (!(Json.parse(get(http, url)) instanceof Json.Members document)) {
+        if (!(Json.parse(get(http, route, url)) instanceof Json.Members document)) {
             throw new IOException(url + " is not a JSON object");
         }
         String issuer = document.text("issuer");
@@ -81,7 +82,7 @@ final class ProviderClient {
                     "%s is for the issuer '%s'"
                             .formatted(url, LogText.line(issuer, SHOWN_CHARS_MAX)));
         }
-        String jwks = get(http, endpoint(document, "jwks_uri"));
+        String jwks = get(http, route, endpoint(document, "jwks_uri"));
         boolean signsIn =
                 options.clientId() != null
                         && document.get("authorization_endpoint") != null
@@ -107,44 +108,25 @@ final class ProviderClient {
         return URI.create(url);
     }
 
-    private static String get(HttpClient http, URI url) throws IOException {
+    private static String get(HttpClient http, HttpRoute route, URI url) throws IOException {
+        HttpResponse<String> response;
+        String target = url + route.throughProxy(url);
         try {
-            HttpResponse<String> response =
+            response =
                     http.send(
-                            HttpRequest.newBuilder(url).build(),
+                            route.request(HttpRequest.newBuilder(url)),
                             BodyHandlers.limiting(BodyHandlers.ofString(), BYTES_MAX));
-            if (response.statusCode() != 200) {
-                throw new IOException(url + " responded with status " + response.statusCode());
-            }
-            return response.body();
+        } catch (IOException e) {
+            String advice = HttpRoute.isUntrusted(e) ? "; oidc.ca_file must have its CA" : "";
+            throw new IOException("the request to %s failed%s: %s".formatted(target, advice, e), e);
         } catch (InterruptedException _) {
             http.shutdownNow();
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("the node is stopping");
         }
-    }
-
-    /// A client for one fetch, so that none has threads in between and a changed `oidc.ca_file` takes effect.
-    private HttpClient newClient() throws IOException {
-        HttpClient.Builder builder = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1);
-        Path file = options.caFile();
-        if (file == null) {
-            return builder.build();
+        if (response.statusCode() != 200) {
+            throw new IOException(target + " responded with status " + response.statusCode());
         }
-        try {
-            KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
-            trusted.load(null, null);
-            for (X509Certificate each : KeyStores.certificates(KeyStoreSource.of(file, null))) {
-                trusted.setCertificateEntry("ca" + trusted.size(), each);
-            }
-            TrustManagerFactory trust =
-                    TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            trust.init(trusted);
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, trust.getTrustManagers(), null);
-            return builder.sslContext(context).build();
-        } catch (GeneralSecurityException e) {
-            throw new IOException("oidc.ca_file %s: %s".formatted(file, e.getMessage()), e);
-        }
+        return response.body();
     }
 }

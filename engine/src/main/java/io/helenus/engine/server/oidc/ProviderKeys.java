@@ -6,6 +6,7 @@ import io.helenus.engine.util.clock.MonotonicClock;
 import io.helenus.engine.util.metrics.LogText;
 import java.io.IOException;
 import java.text.ParseException;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -40,11 +41,21 @@ public final class ProviderKeys {
     /// @param threads may block on the network
     public ProviderKeys(
             OidcOptions options, Executor threads, Scheduler timer, MonotonicClock nanoTime) {
+        this(options, System.getenv(), threads, timer, nanoTime);
+    }
+
+    /// @param variables the environment, for its proxy
+    ProviderKeys(
+            OidcOptions options,
+            Map<String, String> variables,
+            Executor threads,
+            Scheduler timer,
+            MonotonicClock nanoTime) {
         this.options = options;
         this.threads = threads;
         this.timer = timer;
         this.nanoTime = nanoTime;
-        client = new ProviderClient(options, timer);
+        client = new ProviderClient(options, variables, timer);
         earliestNanos = nanoTime.getAsLong();
     }
 

@@ -86,18 +86,17 @@ public final class TokenVerifier {
                             .formatted(shown(claims.getIssuer()), options.issuer()));
         }
         checkSignature(jwt);
-        if (options.audiences().stream().noneMatch(claims.getAudience()::contains)) {
-            throw new TokenException(
-                    Check.AUDIENCE,
-                    "its audience is %s, but oidc.audience is %s"
-                            .formatted(shown(claims.getAudience()), options.audiences()));
-        }
+        checkAudience(claims);
         long expiresMicros = checkTime(claims);
         return new VerifiedToken(
                 role(claims),
                 Objects.requireNonNullElse(claims.getSubject(), ""),
                 sessionRoles(claims),
-                expiresMicros);
+                expiresMicros,
+                claims.getIssueTime() == null
+                        ? 0
+                        : TimeUnit.MILLISECONDS.toMicros(
+                                claims.getIssueTime().toInstant().toEpochMilli()));
     }
 
     private static void checkHeader(Header header) {
@@ -158,6 +157,21 @@ public final class TokenVerifier {
         }
     }
 
+    /// Cognito's access tokens have no `aud`, and name their client in `client_id`.
+    private void checkAudience(JWTClaimsSet claims) {
+        List<String> audience =
+                claims.getAudience().isEmpty()
+                                && claims.getClaim("client_id") instanceof String client
+                        ? List.of(client)
+                        : claims.getAudience();
+        if (options.audiences().stream().noneMatch(audience::contains)) {
+            throw new TokenException(
+                    Check.AUDIENCE,
+                    "its audience is %s, but oidc.audience is %s"
+                            .formatted(shown(audience), options.audiences()));
+        }
+    }
+
     /// @return the time from which the token is refused
     private long checkTime(JWTClaimsSet claims) {
         if (claims.getExpirationTime() == null) {
@@ -194,11 +208,27 @@ public final class TokenVerifier {
 
     private List<String> sessionRoles(JWTClaimsSet claims) {
         Object value = claim(claims.getClaims(), options.groupsClaim());
+        if (value == null && !options.groupRoles().isEmpty() && omitsGroups(claims)) {
+            throw new TokenException(
+                    Check.ROLE,
+                    ("the provider left out its claim '%s' (group overage: Entra ID lists at most 200 groups); make"
+                                    + " the provider send only the groups that are assigned to the application")
+                            .formatted(options.groupsClaim()));
+        }
         List<?> groups = value instanceof List<?> list ? list : Collections.singletonList(value);
         return options.groupRoles().stream()
                 .filter(mapping -> groups.contains(mapping.group()))
                 .map(OidcOptions.GroupRole::role)
                 .toList();
+    }
+
+    /// Whether the token refers to another source for the groups, as a distributed claim or with Entra ID's `hasgroups`.
+    private boolean omitsGroups(JWTClaimsSet claims) {
+        String name = options.groupsClaim();
+        return (claims.getClaim("_claim_names") instanceof Map<?, ?> names
+                        && names.containsKey(name))
+                || (name.equals("groups")
+                        && String.valueOf(claims.getClaim("hasgroups")).equals("true"));
     }
 
     /// A dot in the path is part of a name, as in `kubernetes.io`, or descends into an object.

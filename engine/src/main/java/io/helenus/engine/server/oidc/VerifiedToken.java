@@ -9,8 +9,13 @@ import java.util.random.RandomGenerator;
 /// @param subject its `sub`, for the audit log; empty if it has none
 /// @param sessionRoles the roles that its groups are mapped to
 /// @param expiresMicros from when it is refused
+/// @param issuedMicros its `iat`; 0 if it has none
 public record VerifiedToken(
-        String role, String subject, List<String> sessionRoles, long expiresMicros) {
+        String role,
+        String subject,
+        List<String> sessionRoles,
+        long expiresMicros,
+        long issuedMicros) {
     /// When `oidc.close_on_expiry` closes a connection that logs in now: at a random time within the tolerated clock skew.
     /// A driver opens all its connections with one token, and would otherwise lose all nodes at once. A token that is past
     /// its `exp` already gets all the remaining time, so that its connection is not closed repeatedly.

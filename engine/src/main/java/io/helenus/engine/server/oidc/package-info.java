@@ -9,9 +9,10 @@
 /// | header | an RSA or ECDSA algorithm; `typ` is absent, `JWT` or `at+jwt`. Keys and key URLs in it are ignored |
 /// | `iss` | equals `oidc.issuer`; checked before the key, so that another issuer's tokens cause no fetch |
 /// | signature | by a key of the issuer that fits `kid`, `alg` and `use`; RSA keys have at least 2,048 bits |
-/// | `aud` | contains one of `oidc.audience` |
+/// | `aud` | contains one of `oidc.audience`; in a token without `aud`, `client_id` is one of them |
 /// | `exp`, `nbf` | `exp` is required; both tolerate 30 s of clock skew |
 /// | role claim | a string; `email` is refused if `email_verified` is false |
+/// | groups claim | if `oidc.group_roles` is set, the provider has not replaced it with a reference (`_claim_names`) |
 ///
 /// `ProviderKeys` fetches the keys on an on-demand thread: at start, every five minutes, and when no known key verifies a
 /// token. Such a login waits for the next fetch. Fetches never overlap and are at least 3 s apart, however many logins

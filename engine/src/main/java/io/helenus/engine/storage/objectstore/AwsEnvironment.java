@@ -1,6 +1,7 @@
 package io.helenus.engine.storage.objectstore;
 
 import com.github.davidmoten.aws.lw.client.Credentials;
+import io.helenus.tls.HttpRoute;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -78,7 +79,15 @@ public record AwsEnvironment(Map<String, String> variables, Path home) {
                 bucketUrl(endpoint, bucket.name(), region, addressing, variant),
                 region,
                 source(name, chosen != null, region, variant),
-                HttpRoute.of(variables, bundle == null ? null : Path.of(bundle)));
+                route(bundle));
+    }
+
+    private HttpRoute route(@Nullable String bundle) throws ObjectStoreException {
+        try {
+            return HttpRoute.of(variables, bundle == null ? null : Path.of(bundle));
+        } catch (IOException e) {
+            throw new ObjectStoreException(String.valueOf(e.getMessage()), e);
+        }
     }
 
     /// A setting of the profile, or its variable.

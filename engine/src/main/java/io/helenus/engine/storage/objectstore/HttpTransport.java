@@ -1,7 +1,6 @@
 package io.helenus.engine.storage.objectstore;
 
-import io.helenus.tls.KeyStoreSource;
-import io.helenus.tls.TlsClients;
+import io.helenus.tls.HttpRoute;
 import io.helenus.tls.TlsException;
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -10,15 +9,11 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Base64;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 
 /// Sends the HTTP requests of one store, each within a deadline. Thread-safe.
@@ -47,24 +42,16 @@ final class HttpTransport implements AutoCloseable {
             HttpRequest.Builder request, HttpRoute route, Duration timeout, long limit)
             throws IOException, InterruptedException {
         URI target = request.build().uri();
-        URI proxy = route.proxyFor(target);
-        if (proxy != null && proxy.getUserInfo() != null) {
-            byte[] login = proxy.getUserInfo().getBytes(StandardCharsets.UTF_8);
-            request.header(
-                    "Proxy-Authorization", "Basic " + Base64.getEncoder().encodeToString(login));
-        }
         CompletableFuture<HttpResponse<byte[]>> response =
                 client(route)
                         .sendAsync(
-                                request.build(),
+                                route.request(request),
                                 HttpResponse.BodyHandlers.limiting(
                                         HttpResponse.BodyHandlers.ofByteArray(), limit));
         // The client's own timeout ends with the headers; this one includes the body.
         CountDownLatch done = new CountDownLatch(1);
         var _ = response.whenComplete((_, _) -> done.countDown());
-        String host =
-                target.getAuthority()
-                        + (proxy == null ? "" : " through the proxy " + proxy.getHost());
+        String host = target.getAuthority() + route.throughProxy(target);
         try {
             if (!done.await(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
                 throw new HttpTimeoutException(
@@ -77,8 +64,8 @@ final class HttpTransport implements AutoCloseable {
         if (!response.isCompletedExceptionally()) {
             if (response.resultNow().statusCode() == HttpURLConnection.HTTP_PROXY_AUTH) {
                 throw new ObjectStoreException(
-                        "the connection to %s failed: the proxy requires a valid user name and password (HTTP 407)"
-                                .formatted(host));
+                        "the connection to %s failed: %s"
+                                .formatted(host, HttpRoute.PROXY_LOGIN_FAILED));
             }
             return response.resultNow();
         }
@@ -91,11 +78,7 @@ final class HttpTransport implements AutoCloseable {
                                 cause.getMessage() == null
                                         ? cause.getClass().getSimpleName()
                                         : cause.getMessage());
-        boolean untrusted =
-                cause instanceof SSLHandshakeException
-                        && cause.getCause() != null
-                        && !(cause.getCause() instanceof IOException);
-        if (untrusted) {
+        if (HttpRoute.isUntrusted(cause)) {
             reloadAuthorities();
             throw new ObjectStoreException(
                     message
@@ -119,21 +102,12 @@ final class HttpTransport implements AutoCloseable {
         } else if (http != null && route.equals(currentRoute)) {
             return http;
         }
-        HttpClient.Builder builder =
-                HttpClient.newBuilder()
-                        .version(HttpClient.Version.HTTP_1_1)
-                        .connectTimeout(connectTimeout);
-        if (!route.proxies().isEmpty()) {
-            builder.proxy(route.selector());
-        }
-        Path bundle = route.caBundle();
-        if (bundle != null) {
-            try {
-                builder.sslContext(TlsClients.context(KeyStoreSource.of(bundle, null), null));
-            } catch (TlsException e) {
-                throw new ObjectStoreException(
-                        e.getMessage() + " (AWS_CA_BUNDLE, or ca_bundle in the profile)", e);
-            }
+        HttpClient.Builder builder;
+        try {
+            builder = route.clientBuilder().connectTimeout(connectTimeout);
+        } catch (TlsException e) {
+            throw new ObjectStoreException(
+                    e.getMessage() + " (AWS_CA_BUNDLE, or ca_bundle in the profile)", e);
         }
         if (http != null) {
             http.shutdown();

@@ -2,6 +2,7 @@ package io.helenus.engine.storage.objectstore;
 
 import com.github.davidmoten.aws.lw.client.Credentials;
 import io.helenus.engine.util.background.Backoff;
+import io.helenus.tls.HttpRoute;
 import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;

@@ -1,6 +1,7 @@
 package io.helenus.engine.storage.objectstore;
 
 import com.github.davidmoten.aws.lw.client.Credentials;
+import io.helenus.tls.HttpRoute;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.URI;

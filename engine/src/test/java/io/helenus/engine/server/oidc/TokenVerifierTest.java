@@ -21,6 +21,7 @@ import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import io.helenus.engine.server.oidc.OidcOptions.GroupRole;
 import io.helenus.testing.TestAuthority;
+import io.helenus.testing.TestProxy;
 import io.helenus.tls.KeyStoreSource;
 import io.helenus.tls.KeyStores;
 import java.io.IOException;
@@ -56,6 +57,8 @@ final class TokenVerifierTest {
     private final List<Planned> planned = new CopyOnWriteArrayList<>();
     private final long nowSeconds = Instant.now().getEpochSecond();
     private final AtomicLong nanos = new AtomicLong();
+    private Map<String, String> variables = Map.of();
+    private String groupsClaim = "kubernetes.io.namespace";
     private ProviderKeys keys;
     private TokenVerifier verifier;
 
@@ -73,7 +76,7 @@ final class TokenVerifierTest {
                         List.of("other", TestIssuer.AUDIENCE),
                         roleClaim,
                         false,
-                        "kubernetes.io.namespace",
+                        groupsClaim,
                         List.of(new GroupRole("shop", "shop_app")),
                         false,
                         null,
@@ -83,6 +86,7 @@ final class TokenVerifierTest {
         keys =
                 new ProviderKeys(
                         options,
+                        variables,
                         threads,
                         (delay, action) -> planned.add(new Planned(nanos.get() + delay, action)),
                         nanos::get);
@@ -195,10 +199,39 @@ final class TokenVerifierTest {
                         .claim("kubernetes.io", Map.of("namespace", "shop"));
         VerifiedToken token = verifier.verify(issuer.token(claims));
         assertThat(token.role()).isEqualTo("ann@example.com");
+        assertThat(token.issuedMicros()).isZero();
+        assertThat(verifier.verify(issuer.token(claims.claim("iat", 7))).issuedMicros())
+                .isEqualTo(7_000_000);
         assertThat(token.sessionRoles()).containsExactly("shop_app");
         claims.claim("kubernetes.io", Map.of("namespace", List.of("shop_app", 7)));
         assertThat(verifier.verify(issuer.token(claims)).sessionRoles()).isEmpty();
         assertRefused(issuer.token(claims.claim("email_verified", false)), "is not verified");
+    }
+
+    @Test
+    void theClientIdStandsForAMissingAudience() throws Exception {
+        start();
+        JWTClaimsSet.Builder claims =
+                ann().claim("aud", null).claim("client_id", TestIssuer.AUDIENCE);
+        assertThat(verifier.verify(issuer.token(claims)).role()).isEqualTo("ann");
+        assertRefused(issuer.token(claims.audience("mail")), "its audience is [mail]");
+        assertRefused(
+                issuer.token(ann().claim("aud", null).claim("client_id", "web")),
+                "its audience is [web]");
+    }
+
+    @Test
+    void omittedGroupsAreNotTakenForNoGroups() throws Exception {
+        groupsClaim = "groups";
+        start();
+        JWTClaimsSet.Builder overage = ann().claim("_claim_names", Map.of("groups", "src1"));
+        assertRefused(issuer.token(overage), "group overage");
+        assertRefused(issuer.token(ann().claim("hasgroups", true)), "group overage");
+        assertThat(verifier.verify(issuer.token(ann())).sessionRoles()).isEmpty();
+        groupsClaim = "roles";
+        start();
+        assertThat(verifier.verify(issuer.token(overage.claim("hasgroups", true))).sessionRoles())
+                .isEmpty();
     }
 
     @Test
@@ -227,7 +260,10 @@ final class TokenVerifierTest {
         issuer.close();
         pass(300);
         assertThat(verifier.verify(token).role()).isEqualTo("ann");
-        assertRefused(old, "loading its keys failed: java.net.ConnectException");
+        assertRefused(
+                old,
+                "loading its keys failed: java.io.IOException: the request to " + issuer.url());
+        assertThat(keys.failure()).contains("java.net.ConnectException");
     }
 
     @Test
@@ -289,7 +325,10 @@ final class TokenVerifierTest {
         KeyStores.Identity identity =
                 KeyStores.identity(
                         KeyStoreSource.of(
-                                authority.host("issuer", "127.0.0.1").keyAndCertificate(), null));
+                                authority
+                                        .host("issuer", "127.0.0.1", "id.example.test")
+                                        .keyAndCertificate(),
+                                null));
         KeyStore store = KeyStore.getInstance("PKCS12");
         store.load(null, null);
         store.setKeyEntry(
@@ -305,11 +344,24 @@ final class TokenVerifierTest {
         server.setHttpsConfigurator(new HttpsConfigurator(context));
         try (TestIssuer secure = new TestIssuer(server)) {
             start(secure.url(), "sub", null, Runnable::run);
-            assertThat(keys.failure()).contains("SSLHandshakeException");
+            assertThat(keys.failure()).contains("SSLHandshakeException", "oidc.ca_file");
             start(secure.url(), "sub", authority.certificate(), Runnable::run);
             assertThat(verifier.verify(secure.token(secure.claims("ann"))).role()).isEqualTo("ann");
-            secure.discovery =
-                    secure.discovery.replace(secure.url() + "/keys", issuer.url() + "/keys");
+            String direct = secure.discovery;
+            try (TestProxy proxy = new TestProxy(server.getAddress().getPort())) {
+                String url = "https://id.example.test";
+                secure.discovery = direct.replace(secure.url(), url);
+                variables = Map.of("HTTPS_PROXY", "u:p@" + proxy.address());
+                start(url, "sub", authority.certificate(), Runnable::run);
+                assertThat(verifier.verify(secure.token(secure.claims("bo").issuer(url))).role())
+                        .isEqualTo("bo");
+                assertThat(proxy.lines())
+                        .contains(
+                                "CONNECT id.example.test:443 HTTP/1.1",
+                                "Proxy-Authorization: Basic dTpw");
+            }
+            start(secure.url(), "sub", authority.certificate(), Runnable::run);
+            secure.discovery = direct.replace(secure.url() + "/keys", issuer.url() + "/keys");
             pass(300);
             assertThat(keys.failure()).contains("must be an HTTPS URL");
         }

@@ -11,7 +11,7 @@ final class VerifiedTokenTest {
     private static final long SECOND = 1_000_000;
 
     /// Its `exp` is at 100 s.
-    private final VerifiedToken token = new VerifiedToken("ann", "ann", List.of(), 130 * SECOND);
+    private final VerifiedToken token = new VerifiedToken("ann", "ann", List.of(), 130 * SECOND, 0);
 
     private final Random random = new Random(1);
 

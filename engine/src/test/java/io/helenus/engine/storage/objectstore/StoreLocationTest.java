@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.davidmoten.aws.lw.client.Credentials;
+import io.helenus.tls.HttpRoute;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.Charset;
