@@ -54,7 +54,8 @@ SCHEMA = [
     "CREATE AGGREGATE shop.total (int) SFUNC plus STYPE int INITCOND 0",
     "CREATE ROLE staff",
     "CREATE ROLE readers",
-    "CREATE ROLE \"Ann O'Neil\" WITH LOGIN = true AND PASSWORD = 'secret' AND ACCESS FROM CIDRS {'local'}",
+    "CREATE ROLE \"Ann O'Neil\" WITH LOGIN = true AND PASSWORD = 'open-sesame'"
+    " AND ACCESS FROM CIDRS {'local'}",
     "GRANT staff TO \"Ann O'Neil\"",
     "GRANT readers TO \"Ann O'Neil\"",
     "GRANT readers TO staff",
@@ -407,7 +408,7 @@ def check(nodes: Nodes, expected: list[list[str]], events: int) -> None:
         session.default_consistency_level = ConsistencyLevel.ALL
         session.execute("UPDATE shop.hits SET n = n + 10 WHERE id = 0")
         assert rows("SELECT * FROM shop.hits") == {(key, 6 if key else 16) for key in range(COUNTERS)}
-    with nodes.session(("Ann O'Neil", "secret")) as session:
+    with nodes.session(("Ann O'Neil", "open-sesame")) as session:
         assert session.execute("SELECT * FROM shop.items WHERE id = 1").one()
         try:
             session.execute("SELECT * FROM shop.photos")
@@ -423,9 +424,9 @@ def check_secrets(nodes: Nodes, key: Path, restore: list[str]) -> None:
     logs = "".join(file.read_text("latin-1") for file in nodes.directory.rglob("*.log"))
     assert '"master_keys":***' in logs.replace(" ", "") and sent not in logs
     with nodes.session() as session:
-        session.execute("CREATE ROLE operator WITH LOGIN = true AND PASSWORD = 'secret'")
+        session.execute("CREATE ROLE operator WITH LOGIN = true AND PASSWORD = 'open-sesame'")
         session.execute("GRANT ALL ON ALL MBEANS TO operator")
-        output = nodes.backup(*restore, "-u", "operator", "-pw", "secret", code=1)
+        output = nodes.backup(*restore, "-u", "operator", "-pw", "open-sesame", code=1)
         assert "operator is not a superuser" in output, output
         session.execute("DROP ROLE operator")
 

@@ -32,7 +32,7 @@ SERVER_ERROR = 0
 LOG_LINE = re.compile(r"\d{4}-|\tat |java|Terminating")
 CONNECTIONS = 12 + request_grammar.BESIDE_MAX
 TEXTS = itertools.count()
-USER = ("generator", "generator")
+USER = ("generator", "open-sesame")
 
 # What any request may cost: a few times the limit of one request, and the nodes' background work.
 BASE_BYTES, BASE_SECONDS = 160 * MIB, 2.5

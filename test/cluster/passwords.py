@@ -229,6 +229,15 @@ with workspace() as (work, cleanup):
         ROOT / "tools/bin/nodetool", "-h", hosts[0], "-u", SUPERUSER[0], "-pw", SUPERUSER[1], "status"))
     say("a client and a node are revoked")
 
+    session.execute("CREATE ROLE leaver WITH LOGIN = true")
+    for revocation in ["ALTER ROLE leaver WITH GENERATED PASSWORD", "ALTER ROLE leaver WITH LOGIN = false",
+                       "DROP ROLE leaver"]:
+        password = session.execute("ALTER ROLE leaver WITH LOGIN = true AND GENERATED PASSWORD").one()[0]
+        connections = [Connection(host, ("leaver", password), tls) for host in hosts[:2]]
+        session.execute(revocation)
+        assert all(connection.reader.read(1) == b"" for connection in connections), revocation
+    say("with a node down, each revocation closes the role's idle connections")
+
     statistics = str(list(session.execute("SELECT * FROM system_views.statements")))
     assert "shop" in statistics and new not in statistics and OLD not in statistics
     for node in nodes:

@@ -32,11 +32,11 @@ class Shop:
             "CREATE TABLE shop.users (id int PRIMARY KEY, city text)",
             "CREATE TABLE shop.events (id int, at int, body text, PRIMARY KEY (id, at))",
             "CREATE TABLE shop.jobs (queue int, id int, body text, PRIMARY KEY (queue, id))",
-            *(f"CREATE ROLE {role} WITH LOGIN = true AND PASSWORD = 'secret'" for role in ROLES),
+            *(f"CREATE ROLE {role} WITH LOGIN = true AND PASSWORD = 'open-sesame'" for role in ROLES),
             *(f"GRANT ALL ON KEYSPACE shop TO {role}" for role in ROLES),
         ]:
             admin.execute(statement)
-        self.sessions = {role: self.cluster.connect((role, "secret")) for role in ROLES}
+        self.sessions = {role: self.cluster.connect((role, "open-sesame")) for role in ROLES}
         self.send("web", [f"INSERT INTO shop.users (id, city) VALUES ({k}, 'c{k}')" for k in range(KEYS)])
         self.send("web", [f"INSERT INTO shop.jobs (queue, id, body) VALUES (1, {k}, null)"
                           for k in range(800)])

@@ -20,7 +20,7 @@ SCHEMA = [
     "CREATE TABLE k.t (id int PRIMARY KEY, a int CHECK a >= 0, b int MASKED WITH DEFAULT)",
     "CREATE INDEX by_a ON k.t (a)",
     "CREATE TABLE k.next (id int PRIMARY KEY, a text)",
-    "CREATE ROLE app WITH LOGIN = true AND PASSWORD = 'secret'",
+    "CREATE ROLE app WITH LOGIN = true AND PASSWORD = 'open-sesame'",
     "GRANT SELECT, ALTER ON k.t TO app",
 ]
 DUMP = """
@@ -73,7 +73,7 @@ def test_a_table_is_replaced_while_a_node_is_down(nodes: SecureCluster) -> None:
     for key in KEYS:
         admin.execute(f"INSERT INTO k.t (id, a, b) VALUES ({key}, {key}, -1)")
         admin.execute(f"INSERT INTO k.next (id, a) VALUES ({key}, 'new')")
-    app = connect(nodes, ("app", "secret"))
+    app = connect(nodes, ("app", "open-sesame"))
     select, of_app = (each.prepare("SELECT id, a FROM k.t") for each in (admin, app))
     paging_state = admin.execute(select).paging_state
     moment = datetime.now(UTC).isoformat(timespec="milliseconds")

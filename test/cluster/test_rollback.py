@@ -67,7 +67,7 @@ def test_a_restored_node_recovers_every_kind_of_write() -> None:
         assert not legacy.exists()
 
         session = connect(nodes)
-        session.execute("CREATE ROLE later WITH LOGIN = true AND SUPERUSER = true AND PASSWORD = 'new-one'")
+        session.execute("CREATE ROLE later WITH LOGIN = true AND SUPERUSER = true AND PASSWORD = 'new-word'")
         kill(nodes, ABSENT)
         write(session, 10)
         nodes.command("kill", RESTORED)
@@ -81,7 +81,7 @@ def test_a_restored_node_recovers_every_kind_of_write() -> None:
         wait_until("the catch-up", lambda: "caught up after a rollback" in log.read_text())
 
         kill(nodes, WITNESS)
-        session = connect(nodes, ("later", "new-one"))
+        session = connect(nodes, ("later", "new-word"))
         write(session, 100)
         for query, values in [("id, n FROM k.counts", [111]), ("id, v FROM k.accounts", [222]),
                               ("id, v FROM k.carts", [1, 10, 100]),

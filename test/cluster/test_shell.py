@@ -225,8 +225,8 @@ def test_import_uses_the_sessions_login(shell: Terminal, session: Any, tmp_path:
     shell.run(f"COPY (SELECT * FROM events) TO '{tmp_path}/e.parquet' WITH PAGESIZE = 100;")
     shell.run(f"IMPORT '{tmp_path}/e.parquet' INTO copied WITH CREATE AND KEY = (z, n);")
     assert str(ROWS) in shell.run("SELECT count(*) FROM copied;")
-    session.execute("CREATE ROLE IF NOT EXISTS guest WITH LOGIN = true AND PASSWORD = 'guest'")
-    script = f"LOGIN guest 'guest'; IMPORT '{tmp_path}/e.parquet' INTO copied"
+    session.execute("CREATE ROLE IF NOT EXISTS guest WITH LOGIN = true AND PASSWORD = 'open-sesame'")
+    script = f"LOGIN guest 'open-sesame'; IMPORT '{tmp_path}/e.parquet' INTO copied"
     refused = subprocess.run([HELENUS, "shell", *ARGUMENTS, "-e", script], capture_output=True, text=True)
     assert refused.returncode == 2 and "MODIFY" in refused.stderr
     session.execute("DROP TABLE copied")

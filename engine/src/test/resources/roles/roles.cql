@@ -276,9 +276,3 @@ DROP ROLE a;
 | done
 SELECT * FROM system_auth.identity_to_role;
 | identity text, role text
-
-# An open connection of a dropped role
-AS a;
-SELECT key FROM system.local;
-| ! 2100 You do not have access to this datacenter (datacenter1)
-@ ! 2100 a is not permitted to log in

@@ -98,6 +98,7 @@ final class AuthorizationSettings {
                 authentication.transitional(),
                 isOn(values, network),
                 isOn(values, cidr) ? values.get(cidrMode) : CidrMode.OFF,
-                values.get(cidrSuperusers));
+                values.get(cidrSuperusers),
+                !authentication.isEnabled() && AuthenticationSettings.exposedAddresses(values).isEmpty());
     }
 }

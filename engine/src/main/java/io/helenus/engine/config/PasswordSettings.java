@@ -1,5 +1,6 @@
 package io.helenus.engine.config;
 
+import io.helenus.engine.cluster.auth.PasswordHashes;
 import io.helenus.engine.cluster.auth.PasswordPolicy;
 import io.helenus.engine.cluster.auth.PasswordPolicy.Characteristic;
 import java.nio.file.Path;
@@ -10,11 +11,13 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/// The section `password_policy`, with the names and defaults of Cassandra 6, and the delay after failed logins.
-final class PasswordSettings {
+/// The section `password_policy`, with the names and defaults of Cassandra 6, and the other settings about passwords.
+public final class PasswordSettings {
     private static final String SECTION = "password_policy.";
 
     final Setting<Duration> failureDelayMax;
+    private final Setting<Boolean> allowsTrivial;
+    private final Setting<Boolean> allowsCleartext;
     private final Setting<String> validator;
     private final Limit characteristics;
     private final Setting<Integer> maxLength;
@@ -41,21 +44,32 @@ final class PasswordSettings {
                         "auth_failure_delay_max",
                         ValueKind.durations(Duration.ZERO, Duration.ofSeconds(10)),
                         Duration.ofSeconds(1));
+        allowsTrivial = Setting.of("allow_trivial_passwords", ValueKind.booleans(), false);
+        allowsCleartext = 
+                Setting.derived(
+                        "allow_cleartext_passwords",
+                        ValueKind.booleans(),
+                        values -> values.get(Setting.AUTHENTICATION.allowsUnauthenticated));
         validator = className("validator_class_name", "CassandraPasswordValidator", "");
         String generator = "CassandraPasswordGenerator";
         var _ = className("generator_class_name", generator, generator);
         int kinds = Characteristic.values().length;
         characteristics = Limit.of("characteristic", kinds - 1, 3, 2);
         maxLength = integer("max_length", 12, 100_000, 1_000);
-        length = Limit.of("length", PasswordPolicy.SIGNIFICANT_LENGTH, 12, 8);
+        length = Limit.of("length", PasswordHashes.BYTES_MAX, 12, 8);
         for (Characteristic each : Characteristic.values()) {
             String name = each.name().toLowerCase(Locale.ROOT);
-            counts.put(each, Limit.of(name, PasswordPolicy.SIGNIFICANT_LENGTH / kinds, 2, 1));
+            counts.put(each, Limit.of(name, PasswordHashes.BYTES_MAX / kinds, 2, 1));
         }
         sequenceLength = integer("illegal_sequence_length", 3, 1_000, 5);
         dictionary =
                 Setting.of(SECTION + "dictionary", ValueKind.optionalFiles(), Optional.empty());
         detailedMessages = Setting.of(SECTION + "detailed_messages", ValueKind.booleans(), true);
+    }
+
+    /// Whether clients at public addresses may log in without TLS.
+    public static boolean allowsCleartext(Settings settings) {
+        return settings.get(Setting.PASSWORDS.allowsCleartext);
     }
 
     private static Setting<Integer> integer(String name, int min, int max, int byDefault) {
@@ -119,6 +133,7 @@ final class PasswordSettings {
     PasswordPolicy policy(SettingValues values) {
         return new PasswordPolicy(
                 !values.get(validator).isEmpty(),
+                values.get(allowsTrivial),
                 thresholds(values, true),
                 thresholds(values, false),
                 values.get(maxLength),

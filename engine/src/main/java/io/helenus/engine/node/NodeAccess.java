@@ -1,5 +1,8 @@
 package io.helenus.engine.node;
 
+import io.helenus.engine.util.background.Next;
+import io.helenus.engine.cluster.metadata.ClusterMetadata;
+import io.helenus.engine.config.PasswordSettings;
 import io.helenus.engine.cluster.auth.AuthTables;
 import io.helenus.engine.cluster.auth.Authorizer;
 import io.helenus.engine.cluster.auth.service.PagingKeyUpgrade;
@@ -64,6 +67,7 @@ final class NodeAccess implements NodeService {
     private static final long ATTEMPT_SECONDS_MAX = 60;
     private static final long IDLE_SECONDS = 60;
     private static final long END_SECONDS = 10;
+    private static final long EXPIRY_CHECK_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /// bcrypt gets at most this fraction of the processors, and at least one thread.
     private static final int PROCESSORS_PER_BCRYPT_THREAD = 4;
@@ -78,6 +82,7 @@ final class NodeAccess implements NodeService {
     private final LogLimiter logLimiter;
     private final PagingKeyUpgrade pagingKeyUpgrade;
     private final BackgroundTasks tasks;
+    private final ClusterMetadata metadata;
     private final AuditLog auditLog;
     private final LiveSettings liveSettings;
     private final @Nullable TokenLogins tokens;
@@ -102,6 +107,7 @@ final class NodeAccess implements NodeService {
                         opened.agreed().service(), opened.agreed().timer(), nanoTime, random);
         pagingKeyUpgrade = new PagingKeyUpgrade(opened.agreed().service(), random, wallMicros);
         tasks = opened.tasks();
+        metadata = opened.agreed().service();
         authorizer =
                 new Authorizer(
                         options.settings().authorization(),
@@ -131,6 +137,7 @@ final class NodeAccess implements NodeService {
                 options.settings().authentication().isEnabled()
                         ? new RoleAuthenticator(
                                 options.settings().authentication(),
+                                PasswordSettings.allowsCleartext(options.settings()),
                                 authorizer,
                                 auditLog,
                                 threads,
@@ -177,6 +184,24 @@ final class NodeAccess implements NodeService {
         if (authorizer.checksPermissions()) {
             pagingKeyUpgrade.start(tasks);
         }
+        if (authenticator instanceof RoleAuthenticator logins) {
+            watch(logins);
+        }
+    }
+
+    @SuppressWarnings("ReferenceEquality") // an unchanged catalog is the same instance
+    private void watch(RoleAuthenticator logins) {
+        metadata.addListener((before, after) -> {
+            if (before == null || before.roles() != after.roles()) {
+                logins.closeEndedLogins();
+            }
+        });
+        tasks.define("login_expiry", "Closing connections whose token or password has expired")
+                .build(() -> {
+                    logins.closeEndedLogins();
+                    return Next.after(EXPIRY_CHECK_NANOS);
+                })
+                .schedule(EXPIRY_CHECK_NANOS);
     }
 
     PagingCipher pagingCipher() {
@@ -248,6 +273,7 @@ final class NodeAccess implements NodeService {
                             options.dataDirectory(),
                             System.getenv(),
                             random);
+            setup.checkPassword(options.settings().passwordPolicy(), !options.settings().exposedAddresses().isEmpty());
             unfinished = attempt(setup) ? null : setup;
         }
     }

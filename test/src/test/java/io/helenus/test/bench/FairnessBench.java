@@ -74,6 +74,7 @@ final class FairnessBench {
             admin.query(
                     "CREATE ROLE %s WITH LOGIN = true AND PASSWORD = '%s'"
                             .formatted(role, PASSWORD));
+            admin.query("GRANT ALL ON KEYSPACE fair TO " + role);
         }
         byte[] write = admin.prepare(WRITE);
         for (int sent = 0; sent < ROWS + IN_FLIGHT; sent++) {

@@ -359,9 +359,9 @@ final class DriverGuardrailsTest {
                                         .strip())) {
             String create =
                     "CREATE KEYSPACE k WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 1}";
-            superuser.execute("CREATE ROLE app WITH LOGIN = true AND PASSWORD = 'secret'");
+            superuser.execute("CREATE ROLE app WITH LOGIN = true AND PASSWORD = 'open-sesame'");
 
-            try (CqlSession app = logIn(node, "app", "secret")) {
+            try (CqlSession app = logIn(node, "app", "open-sesame")) {
                 assertThatThrownBy(() -> app.execute(create))
                         .hasMessageContaining("Guardrail keyspaces violated");
             }

@@ -50,7 +50,7 @@ class ServiceLevelsTest {
             node.start(SETTINGS);
             node.awaitReady();
             try (CqlSession admin = as(node, "cassandra", password);
-                    CqlSession app = as(node, "app", "secret")) {
+                    CqlSession app = as(node, "app", "open-sesame")) {
                 checkListings(admin, app);
                 checkUsingTimeout(app);
                 checkQuota(admin, app);
@@ -87,7 +87,7 @@ class ServiceLevelsTest {
                         "CREATE KEYSPACE ks WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 1}",
                         "CREATE TABLE ks.t (level int PRIMARY KEY, timeout int)",
                         "CREATE USER service",
-                        "CREATE ROLE app WITH LOGIN = true AND PASSWORD = 'secret'",
+                        "CREATE ROLE app WITH LOGIN = true AND PASSWORD = 'open-sesame'",
                         "GRANT service TO app",
                         "GRANT ALL ON KEYSPACE ks TO app",
                         "CREATE SERVICE LEVEL olap WITH shares = 100 AND timeout = 2h AND workload_type = 'batch'",

@@ -293,9 +293,10 @@ final class StoppingRequestsTest {
             result = runEndless(client, "brief");
             define("ALTER ROLE brief WITH LOGIN = false");
             assertFails(result, UnauthorizedException.class, "not permitted to log in");
-
-            define("ALTER ROLE brief WITH LOGIN = true");
-            result = runEndless(client, "brief");
+        }
+        define("ALTER ROLE brief WITH LOGIN = true");
+        try (CqlSession client = connect(1, "brief")) {
+            var result = runEndless(client, "brief");
             define("DROP ROLE brief");
             assertFails(result, UnauthorizedException.class, "brief");
         }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.CqlSessionBuilder;
-import com.datastax.oss.driver.api.core.servererrors.UnauthorizedException;
+import com.datastax.oss.driver.api.core.DriverException;
 import io.helenus.test.node.ServerProgram;
 import io.helenus.testing.Reserved;
 import java.io.IOException;
@@ -70,12 +70,12 @@ class SuperuserClusterTest {
         Logins.assertRefused(Logins.at(nodes.get(0).client()), "requires authentication");
 
         try (CqlSession admin = as(nodes.get(0), "cassandra", generated).build()) {
-            admin.execute("CREATE ROLE app WITH LOGIN = true AND PASSWORD = 'first'");
-            admin.execute("CREATE ROLE gone WITH LOGIN = true AND PASSWORD = 'first'");
-            try (CqlSession app = as(nodes.get(1), "gone", "first").build()) {
+            admin.execute("CREATE ROLE app WITH LOGIN = true AND PASSWORD = 'open-sesame'");
+            admin.execute("CREATE ROLE gone WITH LOGIN = true AND PASSWORD = 'open-sesame'");
+            try (CqlSession app = as(nodes.get(1), "gone", "open-sesame").build()) {
                 admin.execute("DROP ROLE gone");
-                assertThatThrownBy(() -> app.execute(LOCAL))
-                        .isInstanceOf(UnauthorizedException.class);
+                // Unauthorized, or no connection: that depends on whether the close has arrived.
+                assertThatThrownBy(() -> app.execute(LOCAL)).isInstanceOf(DriverException.class);
             }
             admin.execute("ALTER ROLE cassandra WITH PASSWORD = 'forgotten'");
         }
@@ -84,7 +84,7 @@ class SuperuserClusterTest {
 
         nodes.get(0).kill();
         nodes.get(2).kill();
-        as(nodes.get(1), "app", "first").build().close();
+        as(nodes.get(1), "app", "open-sesame").build().close();
     }
 
     /// The steps of the manual.

@@ -7,14 +7,17 @@ package io.helenus.engine.cluster.auth;
 /// @param checksDatacenters `network_authorizer` is `CassandraNetworkAuthorizer`
 /// @param cidrMode what `cidr_authorizer` does
 /// @param cidrChecksSuperusers whether CIDR groups also restrict superusers
+/// @param isLocalAndOpen the node has no authenticator and only loopback addresses, as for development. It accepts masks,
+///     so that a production schema can be tried on it
 public record AuthorizerOptions(
         boolean checksPermissions,
         boolean transitional,
         boolean checksDatacenters,
         CidrMode cidrMode,
-        boolean cidrChecksSuperusers) {
+        boolean cidrChecksSuperusers,
+        boolean isLocalAndOpen) {
     public static final AuthorizerOptions ALLOW_ALL =
-            new AuthorizerOptions(false, false, false, CidrMode.OFF, false);
+            new AuthorizerOptions(false, false, false, CidrMode.OFF, false, true);
 
     /// What happens to a client outside the CIDR groups of its role.
     public enum CidrMode {

@@ -20,30 +20,22 @@ import org.jspecify.annotations.Nullable;
 /// `password_policy`: checks and generates new passwords. Its messages quote no part of a password, because errors go
 /// to the audit log. Any thread that may block.
 ///
-/// @param validates whether passwords are checked; they can be generated in either case
+/// @param validates whether passwords are checked against the thresholds; they can be generated in either case
+/// @param allowsTrivial `allow_trivial_passwords`
 /// @param illegalSequenceLength from this length on, a run of the alphabet, the digits or a keyboard row is rejected
 /// @param dictionary forbidden passwords, one a line. It is read for each check, so it takes no memory
 public record PasswordPolicy(
         boolean validates,
+        boolean allowsTrivial,
         Thresholds warn,
         Thresholds fail,
         int maxLength,
         int illegalSequenceLength,
         @Nullable Path dictionary,
         boolean detailedMessages) {
-    /// bcrypt ignores the rest.
-    public static final int SIGNIFICANT_LENGTH = 72;
-
     private static final int GENERATED_LENGTH = 24;
     private static final int GENERATION_ATTEMPTS_MAX = 1_000;
     private static final String HINT = " GENERATED PASSWORD creates one that meets the policy.";
-    private static final List<String> SEQUENCES =
-            List.of(
-                    "abcdefghijklmnopqrstuvwxyz",
-                    "01234567890",
-                    "qwertyuiop",
-                    "asdfghjkl",
-                    "zxcvbnm");
 
     /// A class of characters. Generated passwords have none that look alike, or that need quoting in a shell or a URL.
     public enum Characteristic {
@@ -104,6 +96,21 @@ public record PasswordPolicy(
         }
     }
 
+    /// Why a role cannot have a password, whatever the thresholds say; null if it can.
+    ///
+    /// @param mayBeTrivial whether only the length limit applies
+    public @Nullable String refusal(String password, String role, boolean mayBeTrivial) {
+        String tooLong = PasswordHashes.lengthRefusal(password);
+        if (tooLong != null || mayBeTrivial || allowsTrivial) {
+            return tooLong;
+        }
+        int lengthMin = Math.min(TrivialPasswords.LENGTH_MIN, fail.length);
+        String weakness = TrivialPasswords.weakness(password, role, lengthMin);
+        return weakness == null
+                ? null
+                : weakness + ". Choose one that is hard to guess, or set allow_trivial_passwords for tests";
+    }
+
     /// @return warnings for the client
     /// @throws CqlException if the password is rejected, or the dictionary is unreadable
     public List<String> check(String password) {
@@ -146,7 +153,7 @@ public record PasswordPolicy(
     }
 
     private boolean hasSequence(String password) {
-        for (String sequence : SEQUENCES) {
+        for (String sequence : TrivialPasswords.SEQUENCES) {
             for (int from = 0; from + illegalSequenceLength <= sequence.length(); from++) {
                 String run = sequence.substring(from, from + illegalSequenceLength);
                 if (password.contains(run) || password.contains(new StringBuilder(run).reverse())) {

@@ -1,5 +1,6 @@
 package io.helenus.engine.cluster.auth;
 
+import java.util.stream.Stream;
 import java.util.Collection;
 import java.util.List;
 import java.util.SortedMap;
@@ -15,6 +16,7 @@ public final class Principal {
     private final List<String> sessionRoles;
     private final boolean isFromToken;
     private volatile @Nullable Resolved resolved;
+    private volatile List<String> passwordHashes = List.of();
 
     private Principal(String name, List<String> sessionRoles, boolean isFromToken) {
         this.name = name;
@@ -22,9 +24,16 @@ public final class Principal {
         this.isFromToken = isFromToken;
     }
 
-    /// A role that has logged in with a password, a certificate or an access key.
+    /// A role without session roles, such as one that has logged in with a certificate or an access key.
     public static Principal of(String role) {
         return new Principal(role, List.of(), false);
+    }
+
+    /// @param hash of the password with which the role has logged in
+    public static Principal ofPassword(String role, String hash) {
+        Principal principal = of(role);
+        principal.passwordHashes = List.of(hash);
+        return principal;
     }
 
     /// Null for an anonymous client.
@@ -52,6 +61,21 @@ public final class Principal {
 
     public boolean isFromToken() {
         return isFromToken;
+    }
+
+    /// The hashes of the passwords that this client knows: that of its login, and those that it has set since.
+    public List<String> passwordHashes() {
+        return passwordHashes;
+    }
+
+    /// Records a password that this client is about to give its own role, so that its login survives the change.
+    ///
+    /// @param valid the role's hashes before the change; the client's others are forgotten
+    public synchronized void addPasswordHash(String hash, List<String> valid) {
+        passwordHashes =
+                Stream.concat(Stream.of(hash), passwordHashes.stream().filter(valid::contains))
+                        .distinct()
+                        .toList();
     }
 
     /// Its effective permissions; none if its own role does not exist. Allocates only after the catalog has changed.

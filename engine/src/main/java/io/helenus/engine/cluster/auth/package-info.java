@@ -14,6 +14,7 @@
 /// | `Roles` | the current catalog of a running node, and how to change it; implemented in `service` |
 /// | `Authorizer`, `AuthorizerOptions` | the checks that this node's settings ask for |
 /// | `PasswordHashes` | bcrypt |
+/// | `TrivialPasswords` | the passwords that are refused without a policy |
 /// | `PasswordValidity`, `Expiry` | when passwords expire, and the replaced passwords of a rotation |
 /// | `PasswordPolicy` | checks and generates new passwords |
 /// | `AuthTables` | the read-only tables of `system_auth` |

@@ -1,16 +1,16 @@
 package io.helenus.engine.query.access;
 
+import io.helenus.engine.cluster.auth.Principal;
+import io.helenus.engine.cluster.auth.Role;
 import io.helenus.cql.PasswordRedaction;
 import io.helenus.cql.ast.AccessKeyStatement;
 import io.helenus.cql.ast.AuthStatement;
-import io.helenus.cql.ast.AuthStatement.Access;
 import io.helenus.cql.ast.AuthStatement.Password;
 import io.helenus.cql.ast.AuthStatement.RoleOptions;
 import io.helenus.cql.ast.AuthStatement.ValidUntil;
 import io.helenus.cql.ast.ServiceLevelStatement;
 import io.helenus.engine.cluster.auth.AccessKey;
 import io.helenus.engine.cluster.auth.Authorizer;
-import io.helenus.engine.cluster.auth.AuthorizerOptions;
 import io.helenus.engine.cluster.auth.Expiry;
 import io.helenus.engine.cluster.auth.PasswordHashes;
 import io.helenus.engine.cluster.auth.PasswordPolicy;
@@ -134,18 +134,31 @@ public final class RoleStatements {
         };
     }
 
+    /// The role that a statement creates or alters; empty for the others.
+    private static String subject(AuthStatement statement) {
+        return switch (statement) {
+            case AuthStatement.CreateRole create -> create.name().text();
+            case AuthStatement.AlterRole alter -> alter.name().text();
+            case AuthStatement.CreateUser create -> create.name().text();
+            case AuthStatement.AlterUser alter -> alter.name().text();
+            default -> "";
+        };
+    }
+
     /// One execution of a statement that changes the catalog.
     private final class Change {
         private final AuthStatement statement;
         private final RoleOptions options;
         private final @Nullable String keyspace;
         private final ClientState client;
+        private final UnenforcedRules rules;
         private final int protocolVersion;
         private final @Nullable AccessKey generated;
         private final long startMillis = nowMillis();
         private @Nullable String passwordHash;
         private @Nullable String generatedPassword;
         private List<String> passwordWarnings = List.of();
+        private List<String> ruleWarnings = List.of();
 
         // The results of the last plan, which is the one that counts.
         private volatile List<String> warnings = List.of();
@@ -155,6 +168,7 @@ public final class RoleStatements {
             this.statement = statement;
             this.keyspace = keyspace;
             client = request.client;
+            rules = new UnenforcedRules(authorizer.options(), request);
             protocolVersion = request.protocolVersion;
             generated =
                     statement instanceof AccessKeyStatement.Generate(var role, _)
@@ -165,9 +179,21 @@ public final class RoleStatements {
 
         void start(RoleCatalog catalog, String text, Completion later) {
             rejectUnauthorized(catalog);
+            String name = subject(statement);
+            ruleWarnings =
+                    rules.check(
+                            statement,
+                            options,
+                            Objects.requireNonNullElse(
+                                    options.superuser(), catalog.access(name).isSuperuser()));
             Password password = options.password();
             if (password != null) {
-                passwordHash = hash(password, caller(client, catalog));
+                Role role = Objects.requireNonNullElse(catalog.role(name), Role.named(name));
+                passwordHash = hash(password, role, caller(client, catalog));
+                Principal principal = client.principal();
+                if (principal != null && principal.name().equals(name)) {
+                    principal.addPasswordHash(passwordHash, role.passwordHashesAt(startMillis));
+                }
             }
             Callbacks.whenComplete(
                     authorizer.roles().change(this::plan),
@@ -180,22 +206,30 @@ public final class RoleStatements {
                     });
         }
 
-        private String hash(Password password, Caller caller) {
-            PasswordPolicy rules = policy.get();
+        private String hash(Password password, Role role, Caller caller) {
+            PasswordPolicy strength = policy.get();
             if (password.hashed()) {
                 // The policy cannot check a hash, but migrations and restores need to set one.
-                if (rules.validates() && !caller.may(Permission.CREATE, Resource.ALL_ROLES)) {
+                if (strength.validates() && !caller.may(Permission.CREATE, Resource.ALL_ROLES)) {
                     throw Authorizer.unauthorized(
                             "With a password policy, HASHED PASSWORD needs CREATE permission on all roles");
                 }
                 return password.text();
             }
             if (password.generated()) {
-                generatedPassword = rules.generate(random);
+                generatedPassword = strength.generate(random);
                 return PasswordHashes.hash(generatedPassword, random);
             }
-            passwordWarnings = rules.check(password.text());
-            return PasswordHashes.hash(password.text(), random);
+            passwordWarnings = strength.check(password.text());
+            String refusal = strength.refusal(password.text(), role.name(), client.isInternal());
+            if (refusal != null) {
+                throw CqlException.invalid("The password was not set: " + refusal);
+            }
+            // A new salt would close the role's connections whenever a script sets the same password again.
+            String current = role.passwordHash();
+            return current != null && PasswordHashes.matches(password.text(), current)
+                    ? current
+                    : PasswordHashes.hash(password.text(), random);
         }
 
         private AccessKey withTimes(AccessKey key, @Nullable ValidUntil validUntil) {
@@ -303,7 +337,7 @@ public final class RoleStatements {
             }
             List<String> all = new ArrayList<>(warnings);
             all.addAll(isEffective ? passwordWarnings : List.of());
-            all.addAll(unenforced());
+            all.addAll(ruleWarnings);
             all.addAll(fromNodes);
             ByteWriter body = new ByteWriter();
             Caller caller = caller(client, authorizer.roles().catalog());
@@ -317,33 +351,6 @@ public final class RoleStatements {
             }
             later.done(body.toArray(), all);
         }
-
-        /// Warnings for the parts of the statement that are stored, but that this node's settings ignore.
-        private List<String> unenforced() {
-            AuthorizerOptions checks = authorizer.options();
-            List<String> found = new ArrayList<>();
-            if (!checks.checksPermissions()
-                    && (statement instanceof AuthStatement.GrantPermissions
-                            || statement instanceof AuthStatement.RevokePermissions)) {
-                found.add("Permissions are not enforced: authorizer is AllowAllAuthorizer");
-            }
-            if (!checks.checksDatacenters() && restricts(options.datacenters())) {
-                found.add(
-                        "ACCESS TO DATACENTERS is not enforced: network_authorizer is"
-                                + " AllowAllNetworkAuthorizer");
-            }
-            if (checks.cidrMode() != AuthorizerOptions.CidrMode.ENFORCE
-                    && restricts(options.cidrGroups())) {
-                found.add(
-                        "ACCESS FROM CIDRS is not enforced: that needs cidr_authorizer"
-                                + " CassandraCIDRAuthorizer with cidr_authorizer_mode ENFORCE");
-            }
-            return found;
-        }
-    }
-
-    private static boolean restricts(@Nullable Access access) {
-        return access != null && !access.all();
     }
 
     /// The error that a client gets for a failed change of the roles or the schema.

@@ -6,6 +6,7 @@
 /// | `Requirement` | the permissions that a bound statement needs |
 /// | `DataPermissions` | the requirements of SELECT, INSERT, UPDATE, DELETE and TRUNCATE |
 /// | `SchemaPermissions` | the permissions that DDL needs |
+/// | `UnenforcedRules` | refuses grants, masks and access limits that the node's settings would ignore |
 /// | `RoleStatements` | executes the statements about roles; the entry point for the next five |
 /// | `Caller` | the client of such a statement, with its rights in one catalog |
 /// | `RolePlanner` | checks CREATE, ALTER and DROP ROLE, role membership and identities, and computes their changes |

@@ -1,5 +1,6 @@
 package io.helenus.engine.query.processor;
 
+import io.helenus.engine.query.access.UnenforcedRules;
 import io.helenus.cql.PasswordRedaction;
 import io.helenus.cql.ast.Describe;
 import io.helenus.cql.ast.SchemaStatement;
@@ -88,6 +89,9 @@ final class SchemaExecution {
 
     Outcome define(
             Statement.Definition definition, String text, Request request, Completion later) {
+        new UnenforcedRules(authorizer.options(), request)
+                .check(definition.statement())
+                .forEach(request::warn);
         respond(
                 schemas.apply(
                         timed(definition.statement()),

@@ -1,5 +1,8 @@
 package io.helenus.engine.server.authentication;
 
+import io.helenus.engine.util.tls.TlsSessions;
+import io.netty.channel.Channel;
+import java.net.InetAddress;
 import io.helenus.engine.server.oidc.SignIn;
 import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
@@ -45,6 +48,19 @@ public interface Authenticator {
     /// How the console signs in through an identity provider; null if it does not.
     default @Nullable SignIn signIn() {
         return null;
+    }
+
+    /// Why a connection must not carry a password or a token; null if it may. A port calls this before it asks for
+    /// credentials, so that the client does not send them.
+    default @Nullable String cleartextRefusal(InetAddress client, boolean isEncrypted) {
+        return null;
+    }
+
+    /// The same for a channel whose first application byte has arrived.
+    default @Nullable String cleartextRefusal(Channel channel) {
+        return cleartextRefusal(
+                ((InetSocketAddress) channel.remoteAddress()).getAddress(),
+                TlsSessions.isEncrypted(channel));
     }
 
     /// Admits a client that need not be asked for a password, such as one whose certificate maps to a role.

@@ -1,5 +1,6 @@
 package io.helenus.engine.server.authentication;
 
+import io.netty.util.concurrent.Future;
 import io.helenus.engine.cluster.auth.Principal;
 import io.helenus.engine.error.CqlException;
 import org.jspecify.annotations.Nullable;
@@ -23,9 +24,12 @@ public interface Login {
                 }
 
                 @Override
-                public boolean isRoleReplaced() {
+                public boolean hasEnded() {
                     return false;
                 }
+
+                @Override
+                public void onEnd(Future<?> released, Runnable action) {}
             };
 
     /// Null for an anonymous client.
@@ -36,20 +40,23 @@ public interface Login {
         return Principal.nameOf(principal());
     }
 
-    /// The time until its connection has to end, because its token expires; [Long#MAX_VALUE] if it need not.
-    default long microsUntilExpiry() {
-        return Long.MAX_VALUE;
-    }
-
     /// To be called before each request; a refusal is recorded in the audit log.
     ///
-    /// @throws CqlException UNAUTHORIZED if the role has been dropped, has lost LOGIN, or may not use this data
+    /// @throws CqlException UNAUTHORIZED if the login was revoked, or the role may not use this data
     ///     centre or connect from the client's address
     void checkAccess();
 
-    /// Whether [#checkAccess] would pass.
+    /// Whether [#checkAccess] would pass, and the login has not expired.
     boolean hasAccess();
 
-    /// Whether the role was dropped and another was created with its name. The client has to log in again.
-    boolean isRoleReplaced();
+    /// Whether the client has to log in again. A login is *revoked* when its role is dropped or loses LOGIN, or when its
+    /// password or certificate identity is removed. It *expires* with its token, its password or that password's overlap.
+    /// Both are final.
+    boolean hasEnded();
+
+    /// Runs an action once, on any thread, when the login is revoked, or within a second of its expiry.
+    ///
+    /// @param released cancels this when it completes, such as the `closeFuture` of a channel
+    /// @param action must not block
+    void onEnd(Future<?> released, Runnable action);
 }

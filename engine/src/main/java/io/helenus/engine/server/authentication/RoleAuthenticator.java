@@ -1,5 +1,6 @@
 package io.helenus.engine.server.authentication;
 
+import java.net.InetAddress;
 import io.helenus.engine.cluster.auth.Authorizer;
 import io.helenus.engine.cluster.auth.Expiry;
 import io.helenus.engine.cluster.auth.PasswordHashes;
@@ -24,7 +25,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -45,12 +45,16 @@ public final class RoleAuthenticator implements Authenticator {
     private final PasswordVerifier passwords;
     private final @Nullable TokenLogins tokens;
     private final Predicate<String> mayLog;
+    private final boolean allowsCleartext;
+    private final RoleLogin.Services services;
 
+    /// @param allowsCleartext `allow_cleartext_passwords`
     /// @param threads runs bcrypt, on at most `threadsMax` threads at a time
     /// @param tokens null unless `oidc.issuer` is set
     /// @param mayLog limits the log lines about failed logins, by a key
     public RoleAuthenticator(
             AuthenticationOptions options,
+            boolean allowsCleartext,
             Authorizer authorizer,
             AuditLog audit,
             Executor threads,
@@ -74,6 +78,29 @@ public final class RoleAuthenticator implements Authenticator {
                         PasswordHashes::matches,
                         random);
         this.mayLog = mayLog;
+        this.allowsCleartext = allowsCleartext;
+        services = new RoleLogin.Services(authorizer, audit, new OpenLogins(), this::nowMillis);
+    }
+
+    /// Ends the connections whose login was revoked or has expired. To be called after each change of the roles, and
+    /// once a second.
+    public void closeEndedLogins() {
+        services.open().closeEnded();
+    }
+
+    @Override
+    public @Nullable String cleartextRefusal(InetAddress client, boolean isEncrypted) {
+        if (isEncrypted || allowsCleartext || !PublicAddresses.contains(client)) {
+            return null;
+        }
+        String refusal =
+                ("Logins without TLS are refused from the public address %s. Connect with TLS, or set"
+                                + " allow_cleartext_passwords on the node if the network is trusted")
+                        .formatted(client.getHostAddress());
+        if (mayLog.test("cleartext")) {
+            LOG.warn("{}", refusal);
+        }
+        return refusal;
     }
 
     @Override
@@ -128,7 +155,7 @@ public final class RoleAuthenticator implements Authenticator {
                                 admit(
                                         accepted.role(),
                                         accepted.principal(),
-                                        accepted.microsUntilExpiry(),
+                                        LoginProof.token(accepted.expiryMillis()),
                                         client,
                                         accepted.operation()));
                     }
@@ -198,7 +225,12 @@ public final class RoleAuthenticator implements Authenticator {
                     client,
                     "Certificate identity '%s' not authorized".formatted(shown(identity)));
         }
-        return admit(role, client, "LOGIN SUCCESSFUL with certificate " + identity);
+        return admit(
+                role,
+                Principal.of(role.name()),
+                LoginProof.certificate(identity),
+                client,
+                "LOGIN SUCCESSFUL with certificate " + identity);
     }
 
     private CompletionStage<Login> byPassword(
@@ -241,7 +273,7 @@ public final class RoleAuthenticator implements Authenticator {
                     "The password of %s expired on %s".formatted(shown(user), expiry));
         }
         if (matchedHash.equals(role.passwordHash())) {
-            return admit(role, client, "LOGIN SUCCESSFUL");
+            return admit(role, matchedHash, client, "LOGIN SUCCESSFUL");
         }
         String address = client.getAddress().getHostAddress();
         if (mayLog.test("replaced " + address + " " + user)) {
@@ -250,7 +282,7 @@ public final class RoleAuthenticator implements Authenticator {
                     shown(user),
                     address);
         }
-        return admit(role, client, "LOGIN SUCCESSFUL with a replaced password");
+        return admit(role, matchedHash, client, "LOGIN SUCCESSFUL with a replaced password");
     }
 
     private long nowMillis() {
@@ -268,14 +300,15 @@ public final class RoleAuthenticator implements Authenticator {
                                 ErrorCode.SERVER_ERROR, "Checking the password failed: " + cause));
     }
 
-    private Login admit(Role role, InetSocketAddress client, String operation) {
-        return admit(role, Principal.of(role.name()), () -> Long.MAX_VALUE, client, operation);
+    private Login admit(Role role, String hash, InetSocketAddress client, String operation) {
+        Principal principal = Principal.ofPassword(role.name(), hash);
+        return admit(role, principal, LoginProof.password(principal), client, operation);
     }
 
     private Login admit(
             Role role,
             Principal principal,
-            LongSupplier microsUntilExpiry,
+            LoginProof proof,
             InetSocketAddress client,
             String operation) {
         try {
@@ -284,7 +317,7 @@ public final class RoleAuthenticator implements Authenticator {
             return refuse(role.name(), client, e);
         }
         audit.record(AuditType.LOGIN_SUCCESS, role.name(), client, null, null, operation, null);
-        return new RoleLogin(role, principal, microsUntilExpiry, client, authorizer, audit);
+        return new RoleLogin(role, principal, proof, client, services);
     }
 
     private Login refuse(@Nullable String user, InetSocketAddress client, String message) {

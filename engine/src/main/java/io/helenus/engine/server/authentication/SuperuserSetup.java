@@ -1,5 +1,6 @@
 package io.helenus.engine.server.authentication;
 
+import io.helenus.engine.cluster.auth.PasswordPolicy;
 import io.helenus.engine.cluster.auth.PasswordHashes;
 import io.helenus.engine.cluster.auth.Role;
 import io.helenus.engine.cluster.auth.RoleChange;
@@ -61,6 +62,21 @@ public final class SuperuserSetup {
     /// Whether there is something to propose.
     public boolean isNeeded() {
         return resets || roles.catalog().isEmpty();
+    }
+
+    /// To be called before [#propose].
+    ///
+    /// @param isExposed whether other hosts can reach the node; otherwise a trivial password is accepted
+    /// @throws IOException if the given password is needed, but too long or trivial
+    public void checkPassword(PasswordPolicy policy, boolean isExposed) throws IOException {
+        String refusal =
+                isNeeded() && !givenPassword.isEmpty()
+                        ? policy.refusal(givenPassword, SUPERUSER, !isExposed)
+                        : null;
+        if (refusal != null) {
+            throw new IOException(
+                    "%s cannot be the superuser's password: %s".formatted(PASSWORD_VARIABLE, refusal));
+        }
     }
 
     /// Proposes the superuser. It may be repeated after a failure, whose outcome may be unknown.

@@ -1,5 +1,6 @@
 package io.helenus.engine.server.authentication;
 
+import io.helenus.engine.cluster.auth.Expiry;
 import io.helenus.engine.cluster.auth.Principal;
 import io.helenus.engine.cluster.auth.Role;
 import io.helenus.engine.cluster.auth.RoleCatalog;
@@ -29,7 +30,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -46,9 +46,9 @@ public final class TokenLogins {
 
     /// A token that may log in.
     ///
+    /// @param expiryMillis when its connection is closed
     /// @param operation for the audit log
-    record Accepted(
-            Role role, Principal principal, LongSupplier microsUntilExpiry, String operation) {}
+    record Accepted(Role role, Principal principal, long expiryMillis, String operation) {}
 
     private final OidcOptions options;
     private final Roles roles;
@@ -214,8 +214,8 @@ public final class TokenLogins {
                 role,
                 principal,
                 options.closesOnExpiry()
-                        ? () -> closeMicros - wallMicros.getAsLong()
-                        : () -> Long.MAX_VALUE,
+                        ? TimeUnit.MICROSECONDS.toMillis(closeMicros)
+                        : Expiry.NEVER,
                 "LOGIN SUCCESSFUL with a token of %s, session roles %s"
                         .formatted(shown(token.subject()), principal.sessionRoles()));
     }

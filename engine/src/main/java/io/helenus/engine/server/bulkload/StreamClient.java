@@ -1,6 +1,5 @@
 package io.helenus.engine.server.bulkload;
 
-import io.helenus.engine.cluster.auth.Authorizer;
 import io.helenus.engine.cluster.auth.Permission;
 import io.helenus.engine.cluster.auth.Resource;
 import io.helenus.engine.error.CqlException;
@@ -18,9 +17,6 @@ record StreamClient(StreamSecurity security, Login login, InetSocketAddress addr
     void requireModify(String keyspace, String table, List<String> views) throws StreamException {
         try {
             login.checkAccess();
-            if (login.microsUntilExpiry() <= 0) {
-                throw Authorizer.unauthorized("The token of this connection has expired");
-            }
             require(Permission.MODIFY, keyspace, table);
             for (String view : views) {
                 require(Permission.SELECT, keyspace, table);

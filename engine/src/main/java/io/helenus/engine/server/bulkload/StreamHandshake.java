@@ -1,5 +1,6 @@
 package io.helenus.engine.server.bulkload;
 
+import io.netty.channel.Channel;
 import io.helenus.engine.cluster.messaging.LogLimiter;
 import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.error.CqlException;
@@ -127,7 +128,7 @@ final class StreamHandshake extends ByteToMessageDecoder {
             throw new StreamException("received a message before the previous one was answered");
         }
         if (state == State.AWAITING_START) {
-            start(context, Frames.parse(frame, ByteBuffer::get) != 0);
+            start(context, Frames.parse(frame, this::wantsTls));
         } else {
             List<X509Certificate> chain = TlsSessions.peerCertificates(context.channel());
             Credentials credentials =
@@ -136,6 +137,12 @@ final class StreamHandshake extends ByteToMessageDecoder {
                             payload -> credentials(payload, chain));
             login(context, credentials, true);
         }
+    }
+
+    /// The sender requires TLS, or takes it if it is offered. Earlier senders omit the second flag.
+    private boolean wantsTls(ByteBuffer start) {
+        return start.get() != 0
+                || (start.hasRemaining() && start.get() != 0 && security.tls().options().isEnabled());
     }
 
     private static StreamException tooLarge() {
@@ -160,8 +167,13 @@ final class StreamHandshake extends ByteToMessageDecoder {
         if (!wantsTls && options.isRequired()) {
             throw new StreamException("the node requires TLS (--ssl)");
         }
+        String refusal = security.authenticator().cleartextRefusal(client.getAddress(), wantsTls);
+        if (refusal != null) {
+            throw new StreamException(refusal);
+        }
         ByteWriter started = Frames.begin(new ByteWriter(), StreamFormat.STARTED);
-        var _ = send(context, started.writeByte(security.authenticator().isEnabled() ? 1 : 0));
+        started.writeByte(security.authenticator().isEnabled() ? 1 : 0);
+        var _ = send(context, started.writeByte(wantsTls ? 1 : 0));
         if (wantsTls) {
             context.pipeline().addFirst(security.tls().newHandler(context.alloc()));
         }
@@ -205,6 +217,8 @@ final class StreamHandshake extends ByteToMessageDecoder {
         }
         admitted.accept(context.pipeline(), new StreamClient(security, login, client));
         context.pipeline().remove(this);
+        Channel channel = context.channel();
+        login.onEnd(channel.closeFuture(), channel::close);
     }
 
     private void loginFailed(ChannelHandlerContext context, Throwable failure) {

@@ -111,6 +111,7 @@ final class Handshake {
         given.forEach((key, value) -> options.put(key.toUpperCase(Locale.ROOT), value));
         checkCqlVersion(options.get("CQL_VERSION"));
         BodyCompression asked = BodyCompression.asked(options.get("COMPRESSION"), requestVersion);
+        login.checkEncryption();
         throwsOnOverload = "1".equals(options.get("THROW_ON_OVERLOAD"));
         readsAllPages = options.getOrDefault("APPLICATION_NAME", "").startsWith("Helenus ");
         startupOptions = Map.copyOf(options);

@@ -1,5 +1,7 @@
 package io.helenus.engine.server.transport;
 
+import io.netty.channel.EventLoop;
+import io.helenus.engine.query.clients.ConnectionHandle;
 import io.helenus.engine.error.Callbacks;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -22,6 +24,19 @@ public final class LingeringClose {
         var _ =
                 notified.addListener(_ -> {
                     var _ = channel.shutdownOutput();
+                });
+    }
+
+    /// Any thread: stops reading requests, and closes once the running ones have ended, or after a deadline.
+    static void afterDraining(Connection connection) {
+        EventLoop loop = connection.channel().eventLoop();
+        Callbacks.executeUnlessClosed(
+                loop,
+                () -> {
+                    connection.drain();
+                    var _ =
+                            loop.schedule(
+                                    connection::close, ConnectionHandle.CLOSE_SECONDS, TimeUnit.SECONDS);
                 });
     }
 

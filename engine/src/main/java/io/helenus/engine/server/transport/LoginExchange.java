@@ -17,8 +17,6 @@ import io.helenus.sstable.model.ByteWriter;
 import io.netty.channel.Channel;
 import java.net.InetSocketAddress;
 import java.util.List;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /// The login of one connection: AUTHENTICATE, AUTH_RESPONSE with SASL PLAIN, then AUTH_SUCCESS or an error, after
@@ -54,6 +52,16 @@ final class LoginExchange {
             throw new FramingException(
                     "Request is too big: length %s exceeds maximum allowed length %s before authentication."
                             .formatted(bytes, MESSAGE_BYTES_MAX));
+        }
+    }
+
+    /// Before STARTUP takes effect, so that a refused client is never asked for its password.
+    ///
+    /// @throws CqlException BAD_CREDENTIALS if the connection needs TLS
+    void checkEncryption() {
+        String refusal = authenticator.cleartextRefusal(connection.channel());
+        if (refusal != null) {
+            throw new CqlException(ErrorCode.BAD_CREDENTIALS, refusal);
         }
     }
 
@@ -126,13 +134,8 @@ final class LoginExchange {
             connection.state().logIn(role);
         }
         login = admitted;
-        long micros = admitted.microsUntilExpiry();
-        if (micros != Long.MAX_VALUE) { // running requests finish, and the driver reconnects
-            Channel channel = connection.channel();
-            Future<?> expiry =
-                    channel.eventLoop().schedule(connection::drain, micros, TimeUnit.MICROSECONDS);
-            var _ = channel.closeFuture().addListener(_ -> expiry.cancel(false));
-        }
+        admitted.onEnd(
+                connection.channel().closeFuture(), () -> LingeringClose.afterDraining(connection));
     }
 
     private void sendSuccess(int version, int stream) {
@@ -148,15 +151,7 @@ final class LoginExchange {
         if (current == null) {
             throw new CqlException(ErrorCode.UNAUTHORIZED, "You have not logged in");
         }
-        try {
-            current.checkAccess();
-        } catch (CqlException e) {
-            if (current
-                    .isRoleReplaced()) { // only a new login can help, so make the driver reconnect
-                connection.onLoop(connection::drain);
-            }
-            throw e;
-        }
+        current.checkAccess();
     }
 
     /// Whether the client may receive events now.

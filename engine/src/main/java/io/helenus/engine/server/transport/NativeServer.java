@@ -294,17 +294,7 @@ public final class NativeServer implements ClientPortView, AutoCloseable {
                 (InetSocketAddress) info.address(),
                 driver,
                 info.requests(),
-                () -> {
-                    connection.onLoop(connection::drain);
-                    var _ =
-                            connection
-                                    .channel()
-                                    .eventLoop()
-                                    .schedule(
-                                            connection::close,
-                                            ConnectionHandle.CLOSE_SECONDS,
-                                            TimeUnit.SECONDS);
-                });
+                () -> LingeringClose.afterDraining(connection));
     }
 
     public TransportMetrics metrics() {

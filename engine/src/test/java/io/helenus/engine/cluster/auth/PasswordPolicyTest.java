@@ -46,6 +46,32 @@ class PasswordPolicyTest {
         assertThat(policy("validator_class_name=").check(password)).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "'', fewer than 8", "Xk7?mPz, fewer than 8", "aaaaaaaaaaaa, repetition", "Ab1!Ab1!Ab1!, repetition",
+        "12345678, sequence", "POIUYTREW, sequence", "billing_app, role's name", "Billing_App2027, role's name",
+        "cassandra, common", "Password1!, common", "secret123456, common", "adminadmin, common"
+    })
+    void aTrivialPasswordIsRefusedWithoutAPolicy(String password, String reason) {
+        Settings.Builder settings = Settings.builder(Machine.ofProcess());
+        assertThat(settings.build().passwordPolicy().refusal(password, "billing_app", false))
+                .contains(reason, "allow_trivial_passwords");
+
+        settings.set("allow_trivial_passwords", "true");
+        assertThat(settings.build().passwordPolicy().refusal(password, "billing_app", false))
+                .isNull();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "correct horse battery staple", "a long secret", "cassandra never lies", "k3v9x0qa",
+                "73910482", "правильная лошадь батарейка"
+            })
+    void aPassphraseNeedsNoClassesOfCharacters(String password) {
+        assertThat(policy("validator_class_name=").refusal(password, "a", false)).isNull();
+    }
+
     @Test
     void aPasswordBetweenTheLevelsGetsAWarning() {
         assertThat(policy().check("Weak4you"))
@@ -75,15 +101,15 @@ class PasswordPolicyTest {
             strings = {
                 "length_warn=12",
                 "max_length=12",
-                "length_warn=72 illegal_sequence_length=3",
-                "upper_case_warn=18 lower_case_warn=18 digit_warn=18 special_warn=18"
+                "length_warn=71 illegal_sequence_length=3",
+                "upper_case_warn=17 lower_case_warn=17 digit_warn=17 special_warn=17"
             })
     void generatedPasswordsCauseNoWarning(String settings) {
         PasswordPolicy policy = policy(settings.split(" "));
         SecureRandom random = new SecureRandom();
         for (int i = 0; i < 50; i++) {
             String password = policy.generate(random);
-            assertThat(password).matches("[\\w.][\\w.-]{11,71}");
+            assertThat(password).matches("[\\w.][\\w.-]{11,70}");
             assertThat(policy.check(password)).isEmpty();
         }
     }

@@ -242,26 +242,6 @@ class AuthorizationTest {
         }
     }
 
-    @Test
-    void withoutAnAuthorizerGrantsAreStoredButCannotBeTaken() throws IOException {
-        Helenus.Builder open =
-                SecuredNodes.builder(directory).set("authorizer", "AllowAllAuthorizer");
-        try (Helenus node = withTables(open);
-                PeerConnection app = logIn(node, "app")) {
-            assertThat(app.query(READ).lines()).hasSize(3);
-            assertThat(app.query("GRANT SELECT ON ks.t TO app").lines())
-                    .containsExactly(denied("app", "AUTHORIZE", "ks.t"));
-            administer(node, createUser("admin") + " SUPERUSER");
-            try (PeerConnection admin = logIn(node, "admin")) {
-                assertThat(admin.query("GRANT SELECT ON ks.t TO app").lines())
-                        .containsExactly("done");
-                assertThat(admin.warnings())
-                        .containsExactly(
-                                "Permissions are not enforced: authorizer is AllowAllAuthorizer");
-            }
-        }
-    }
-
     @ParameterizedTest
     @ValueSource(strings = {"CassandraAuthorizer", "AllowAllAuthorizer"})
     void onlyASuperuserPassesOnSuperuserStatus(String authorizer) throws IOException {

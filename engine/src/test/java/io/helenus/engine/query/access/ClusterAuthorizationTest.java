@@ -85,8 +85,7 @@ class ClusterAuthorizationTest {
                         .containsExactly(denied("app", "SELECT", "ks.t"));
             }
             administer(first, "ALTER ROLE app WITH ACCESS TO ALL DATACENTERS", "DROP ROLE leaver");
-            assertThat(leaver.query("SELECT key FROM system.local").lines())
-                    .containsExactly("! 2100 leaver is not permitted to log in");
+            assertThat(leaver.awaitClose()).isTrue();
         }
 
         try (PeerConnection app = logIn(start(3, port), "app")) {

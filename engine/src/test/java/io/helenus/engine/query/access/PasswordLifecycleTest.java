@@ -1,8 +1,11 @@
 package io.helenus.engine.query.access;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.Arrays;
+import at.favre.lib.crypto.bcrypt.BCrypt;
 import io.helenus.engine.Helenus;
 import io.helenus.engine.query.PeerConnection;
 import java.io.IOException;
@@ -91,24 +94,81 @@ final class PasswordLifecycleTest {
             assertThat(run(open, "ALTER ROLE app WITH OVERLAP = 2h")).contains("done");
 
             advance(Duration.ofMinutes(119));
-            assertThat(logIn(node, "pw")).isEqualTo("done");
-            advance(Duration.ofMinutes(2));
+            assertThat(run(open, "LIST ROLES")).contains("overlap_until");
+            try (PeerConnection replaced = SecuredNodes.logIn(node, "app")) {
+                assertThat(run(open, "ALTER ROLE app WITH PASSWORD = '%s' AND OVERLAP = 1m".formatted(NEW)))
+                        .contains("done");
+                advance(Duration.ofMinutes(2));
+                assertThat(replaced.awaitClose()).isTrue();
+            }
             assertThat(logIn(node, "pw")).contains("incorrect");
             assertThat(run(open, "ALTER ROLE app WITH OVERLAP = 2h"))
                     .contains("no overlap to change");
             assertThat(run(open, "LIST ROLES")).doesNotContain("overlap_until");
-
-            advance(Duration.ofDays(2));
-            assertThat(logIn(node, NEW)).contains("The password of app expired on 2040-01-03");
-            assertThat(logIn(node, "wrong")).contains("incorrect");
             assertThat(run(open, "ALTER ROLE app WITH VALID UNTIL NULL"))
                     .contains("sufficient privileges");
-            assertThat(run(open, "ALTER ROLE app WITH PASSWORD = '%s'".formatted(NEW)))
-                    .contains("expired on");
-            assertThat(run(open, "ALTER ROLE app WITH GENERATED PASSWORD AND OVERLAP = 1d"))
-                    .contains("no valid password");
+
+            advance(Duration.ofDays(2));
+            assertThat(open.awaitClose()).isTrue();
+            assertThat(logIn(node, NEW)).contains("The password of app expired on 2040-01-03");
+            assertThat(logIn(node, "wrong")).contains("incorrect");
+            SecuredNodes.administer(node, SecuredNodes.createUser("admin") + " SUPERUSER");
+            try (PeerConnection admin = SecuredNodes.logIn(node, "admin")) {
+                assertThat(run(admin, "ALTER ROLE app WITH PASSWORD = '%s'".formatted(NEW)))
+                        .contains("expired on");
+                assertThat(run(admin, "ALTER ROLE app WITH GENERATED PASSWORD AND OVERLAP = 1d"))
+                        .contains("no valid password");
+            }
             SecuredNodes.administer(node, "ALTER ROLE app WITH VALID UNTIL NULL");
             assertThat(logIn(node, NEW)).isEqualTo("done");
+        }
+    }
+
+    @Test
+    void aNewPasswordClosesEveryConnectionButTheOneThatSetIt() throws IOException {
+        try (Helenus node = start()) {
+            SecuredNodes.administer(node, SecuredNodes.createUser("app"));
+            String change = "ALTER ROLE app WITH PASSWORD = '%s'".formatted(NEW);
+            try (PeerConnection author = SecuredNodes.logIn(node, "app");
+                    PeerConnection idle = SecuredNodes.logIn(node, "app")) {
+                assertThat(run(author, change)).contains("done");
+                assertThat(idle.awaitClose()).isTrue();
+                assertThat(run(author, "ALTER ROLE app WITH GENERATED PASSWORD AND OVERLAP = 1mo"))
+                        .contains("at most 365d");
+
+                SecuredNodes.administer(node, change); // the same password is no change
+                assertThat(run(author, "LIST ROLES")).contains("'app'");
+
+                SecuredNodes.administer(node, "ALTER ROLE app WITH GENERATED PASSWORD");
+                assertThat(author.awaitClose()).isTrue();
+            }
+        }
+    }
+
+    @Test
+    void aNewPasswordCountsWholeAndAnOlderHashStillLogsIn() throws IOException {
+        String longest = "x".repeat(20) + "a passphrase that is as long as bcrypt can hash it!";
+        String longer = longest + " And then some.";
+        String olderHash =
+                new String(
+                        BCrypt.withDefaults().hash(4, Arrays.copyOf(longer.getBytes(UTF_8), 72)),
+                        UTF_8);
+        try (Helenus node = SecuredNodes.builder(directory).start()) {
+            SecuredNodes.administer(node, SecuredNodes.createUser("app"));
+            try (PeerConnection app = SecuredNodes.logIn(node, "app")) {
+                String change = "ALTER ROLE app WITH PASSWORD = '%s'";
+                assertThat(run(app, change.formatted("1"))).contains("fewer than 8 characters");
+                assertThat(run(app, change.formatted(longest + "!")))
+                        .contains("it has 72 bytes in UTF-8, the limit is 71");
+                assertThat(run(app, change.formatted(longest))).contains("done");
+            }
+            assertThat(logIn(node, longest)).isEqualTo("done");
+            assertThat(logIn(node, longer)).contains("incorrect");
+            assertThat(logIn(node, longest.replace('!', '?'))).contains("incorrect");
+
+            SecuredNodes.administer(
+                    node, "ALTER ROLE app WITH HASHED PASSWORD = '%s'".formatted(olderHash));
+            assertThat(logIn(node, longer)).isEqualTo("done");
         }
     }
 

@@ -23,7 +23,7 @@ class RoleConformanceTest {
 
     @BeforeAll
     static void start() throws IOException {
-        node = SecuredNodes.builder(directory).start();
+        node = SecuredNodes.builder(directory).set("allow_trivial_passwords", "true").start();
         SecuredNodes.setSuperuserPassword(node);
     }
 

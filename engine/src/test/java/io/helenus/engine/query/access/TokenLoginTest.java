@@ -186,13 +186,9 @@ final class TokenLoginTest {
                     .startsWith("! 2100");
             assertThat(run(dee, "CREATE ACCESS KEY FOR dee")).startsWith("! 2100");
             administer(node, "ALTER ROLE dee WITH LOGIN = false");
-            assertThat(run(dee, "SELECT * FROM ks.t"))
-                    .isEqualTo("! 2100 dee is not permitted to log in");
+            assertThat(dee.awaitClose()).isTrue();
             assertThat(attempt(node, "token", token("dee", "dba")))
                     .isEqualTo("! 0100 dee is not permitted to log in");
-            administer(node, "DROP ROLE dee");
-            assertThat(run(dee, "SELECT * FROM ks.t"))
-                    .isEqualTo("! 2100 dee is not permitted to log in");
         }
         assertThat(attempt(node, "token", token("reader"))).endsWith("not permitted to log in");
     }

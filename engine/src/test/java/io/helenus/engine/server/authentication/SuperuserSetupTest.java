@@ -1,7 +1,11 @@
 package io.helenus.engine.server.authentication;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.helenus.engine.config.Machine;
+import io.helenus.engine.config.Settings;
+import io.helenus.engine.cluster.auth.PasswordPolicy;
 import io.helenus.engine.cluster.auth.PasswordHashes;
 import io.helenus.engine.cluster.auth.RoleCatalog;
 import io.helenus.engine.cluster.auth.RoleChange;
@@ -60,6 +64,23 @@ class SuperuserSetupTest {
 
         String password = Files.readString(first.resolve("superuser-password")).strip();
         assertThat(PasswordHashes.matches(password, hash())).isTrue();
+    }
+
+    @Test
+    void aGivenPasswordIsCheckedOnlyIfItIsNeeded() throws IOException {
+        PasswordPolicy policy = Settings.defaults(Machine.ofProcess()).passwordPolicy();
+        SuperuserSetup trivial = setup(first, Map.of("HELENUS_SUPERUSER_PASSWORD", "cassandra"));
+        SuperuserSetup tooLong = setup(second, Map.of("HELENUS_SUPERUSER_PASSWORD", "é".repeat(36)));
+
+        assertThatThrownBy(() -> trivial.checkPassword(policy, true))
+                .hasMessageContainingAll("HELENUS_SUPERUSER_PASSWORD", "common password");
+        assertThatThrownBy(() -> tooLong.checkPassword(policy, false))
+                .hasMessageEndingWith("it has 72 bytes in UTF-8, the limit is 71");
+        trivial.checkPassword(policy, false);
+
+        var _ = trivial.propose();
+        trivial.checkPassword(policy, true);
+        tooLong.checkPassword(policy, true);
     }
 
     private String hash() {

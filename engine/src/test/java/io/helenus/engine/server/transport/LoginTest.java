@@ -3,6 +3,8 @@ package io.helenus.engine.server.transport;
 import static io.helenus.engine.server.transport.HandshakeTest.assertProtocolError;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import java.net.InetAddress;
 import com.datastax.oss.protocol.internal.Message;
 import com.datastax.oss.protocol.internal.request.AuthResponse;
 import com.datastax.oss.protocol.internal.request.Options;
@@ -62,6 +64,8 @@ class LoginTest {
     private final ExecutorService bcrypt = Executors.newSingleThreadExecutor();
     private volatile RoleCatalog catalog =
             RoleCatalog.EMPTY.apply(List.of(new RoleChange.PutRole(ALICE)));
+
+    private RoleAuthenticator authenticator;
 
     @AfterEach
     void stop() {
@@ -162,8 +166,9 @@ class LoginTest {
             assertThat(client.ask(new Register(List.of("STATUS_CHANGE"))))
                     .isInstanceOf(Ready.class);
 
-            change(new RoleChange.PutRole(ALICE.withLogin(false)));
-            assertUnauthorized(client.ask(QUERY), "alice is not permitted to log in");
+            change(new RoleChange.PutRole(ALICE.withDatacenters(Set.of("dc2"))));
+            assertUnauthorized(
+                    client.ask(QUERY), "You do not have access to this datacenter (dc1)");
             server.server
                     .events()
                     .publish(
@@ -172,15 +177,6 @@ class LoginTest {
                                     new InetSocketAddress("127.0.0.3", 9042)));
             assertThat(client.ask(Options.INSTANCE)).as("no event").isInstanceOf(Supported.class);
             assertThat(client.ask(Options.INSTANCE)).as("no event").isInstanceOf(Supported.class);
-            try (TestClient second = new TestClient(server.address, 4)) {
-                second.startup();
-                assertRefused(
-                        second.ask(token("\0alice\0sesame")), "alice is not permitted to log in");
-            }
-
-            change(new RoleChange.PutRole(ALICE.withDatacenters(Set.of("dc2"))));
-            assertUnauthorized(
-                    client.ask(QUERY), "You do not have access to this datacenter (dc1)");
 
             change(new RoleChange.PutCidrGroup("office", List.of(Cidr.parse("10.0.0.0/8"))));
             change(new RoleChange.PutRole(ALICE.withCidrGroups(Set.of("office"))));
@@ -188,14 +184,55 @@ class LoginTest {
 
             change(new RoleChange.PutRole(ALICE));
             assertThat(client.ask(QUERY)).isInstanceOf(Result.class);
+        }
+    }
+
+    /// Between a change of the roles and the closing of the connections.
+    @Test
+    void aRevokedLoginIsRefusedEvenIfItsRoleIsRestored() throws IOException {
+        try (TestServer server = server(TransportOptions.defaults(), false);
+                TestClient first = loggedIn(server);
+                TestClient second = loggedIn(server);
+                TestClient third = loggedIn(server)) {
+            change(new RoleChange.PutRole(ALICE.withLogin(false)));
+            assertUnauthorized(first.ask(QUERY), "alice is not permitted to log in");
+            try (TestClient late = new TestClient(server.address, 4)) {
+                late.startup();
+                assertRefused(
+                        late.ask(token("\0alice\0sesame")), "alice is not permitted to log in");
+            }
+            change(new RoleChange.PutRole(ALICE.withPasswordHash("another")));
+            assertUnauthorized(
+                    second.ask(QUERY), "The credentials of role alice have changed; log in again");
+
+            change(new RoleChange.PutRole(ALICE));
+            assertUnauthorized(first.ask(QUERY), "alice is not permitted to log in");
+            assertThat(third.ask(QUERY)).isInstanceOf(Result.class);
 
             change(new RoleChange.DropRole("alice"));
-            assertUnauthorized(client.ask(QUERY), "alice is not permitted to log in");
             change(new RoleChange.PutRole(ALICE));
             assertUnauthorized(
-                    client.ask(QUERY), "Role alice was dropped and created again; log in again");
-            assertThat(client.receiveToEnd()).isEmpty();
+                    third.ask(QUERY), "Role alice was dropped and created again; log in again");
+            authenticator.closeEndedLogins();
+            for (TestClient client : List.of(first, second, third)) {
+                assertThat(client.receiveToEnd()).isEmpty();
+            }
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "127.0.0.9, false", "::1, false", "10.1.2.3, false", "172.31.255.255, false",
+        "192.168.0.1, false", "100.127.0.1, false", "169.254.1.1, false", "fd00::1, false",
+        "fe80::1, false", "::ffff:10.0.0.1, false", "192.0.2.1, false", "11.0.0.1, true",
+        "172.32.0.1, true", "100.128.0.1, true", "2600::1, true", "::ffff:11.0.0.1, true"
+    })
+    void onlyAPublicAddressNeedsTls(String literal, boolean isPublic) throws IOException {
+        server(TransportOptions.defaults(), false).close();
+        InetAddress address = InetAddress.ofLiteral(literal);
+
+        assertThat(authenticator.cleartextRefusal(address, true)).isNull();
+        assertThat(authenticator.cleartextRefusal(address, false) != null).isEqualTo(isPublic);
     }
 
     @Test
@@ -230,11 +267,11 @@ class LoginTest {
                 };
         AuthorizerOptions checks =
                 new AuthorizerOptions(
-                        true, transitional, true, AuthorizerOptions.CidrMode.ENFORCE, false);
-        return new TestServer(
-                options,
+                        true, transitional, true, AuthorizerOptions.CidrMode.ENFORCE, false, false);
+        authenticator =
                 new RoleAuthenticator(
                         new AuthenticationOptions(AuthenticatorKind.PASSWORD, transitional),
+                        false,
                         new Authorizer(checks, roles, "dc1"),
                         AuditLog.open(AuditOptions.defaults(directory), "host", bcrypt, () -> 0),
                         bcrypt,
@@ -244,7 +281,8 @@ class LoginTest {
                         () -> 0,
                         new LoginThrottle(Duration.ZERO, (_, action) -> action.run(), () -> 0),
                         null,
-                        _ -> false));
+                        _ -> false);
+        return new TestServer(options, authenticator);
     }
 
     private static TestClient loggedIn(TestServer server) throws IOException {

@@ -1,5 +1,8 @@
 package io.helenus.tools.command.backup;
 
+import io.helenus.engine.query.access.UnenforcedRules;
+import java.nio.ByteBuffer;
+import java.util.Map;
 import com.datastax.oss.driver.api.core.ConsistencyLevel;
 import com.datastax.oss.driver.api.core.DriverException;
 import com.datastax.oss.driver.api.core.cql.Row;
@@ -40,8 +43,13 @@ record TargetCluster(
     /// @return the server's reason if it rejects the statement, otherwise null
     /// @throws IOException if the cluster is unavailable
     @Nullable String tryExecute(String cql) throws IOException {
+        // The cluster then stores the grants, masks and limits that its settings do not enforce.
+        var statement =
+                SimpleStatement.newInstance(cql)
+                        .setCustomPayload(
+                                Map.of(UnenforcedRules.RESTORE_PAYLOAD_KEY, ByteBuffer.allocate(0)));
         try {
-            for (String warning : contact.session().execute(cql).getExecutionInfo().getWarnings()) {
+            for (String warning : contact.session().execute(statement).getExecutionInfo().getWarnings()) {
                 warnings.println("Warning: " + warning);
             }
             return null;

@@ -1,0 +1,113 @@
+package io.helenus.engine.query.access;
+
+import io.helenus.cql.ast.AuthStatement;
+import io.helenus.cql.ast.AuthStatement.Access;
+import io.helenus.cql.ast.AuthStatement.RoleOptions;
+import io.helenus.cql.ast.ColumnDefinition;
+import io.helenus.cql.ast.SchemaStatement;
+import io.helenus.engine.cluster.auth.AuthorizerOptions;
+import io.helenus.engine.cluster.auth.AuthorizerOptions.CidrMode;
+import io.helenus.engine.error.CqlException;
+import io.helenus.engine.query.Request;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Refuses a statement that defines an access rule which this node would not enforce.
+///
+/// A rule is stored with a warning instead if its author cannot be misled: in the two modes that exist to prepare rules
+/// (`auth_transitional_mode` and `MONITOR`), in an embedded session, and in a restore, which must not lose rules.
+public final class UnenforcedRules {
+    /// The key of the custom payload that marks a statement of a restore. It grants no permission.
+    public static final String RESTORE_PAYLOAD_KEY = "helenus-restore";
+
+    private static final String NO_AUTHORIZER = "authorizer is AllowAllAuthorizer";
+
+    private final AuthorizerOptions checks;
+    private final boolean stores;
+    private final List<String> warnings = new ArrayList<>();
+
+    /// For one check of one request.
+    public UnenforcedRules(AuthorizerOptions checks, Request request) {
+        this.checks = checks;
+        stores =
+                request.client.isInternal()
+                        || request.customPayload().containsKey(RESTORE_PAYLOAD_KEY);
+    }
+
+    /// @param isSuperuser whether the role that gets the options will be one
+    /// @return warnings for the client
+    List<String> check(AuthStatement statement, RoleOptions options, boolean isSuperuser) {
+        if (statement instanceof AuthStatement.GrantPermissions) {
+            needsAuthorizer("GRANT");
+        } else if (statement instanceof AuthStatement.RevokePermissions) {
+            needsAuthorizer("REVOKE");
+        }
+        if (restricts(options.datacenters())) {
+            String rule = "ACCESS TO DATACENTERS";
+            if (!checks.checksDatacenters()) {
+                refuse(rule, "network_authorizer is AllowAllNetworkAuthorizer");
+            } else if (isSuperuser) {
+                refuse(rule, "a superuser has access to all data centres");
+            }
+        }
+        if (restricts(options.cidrGroups())) {
+            String rule = "ACCESS FROM CIDRS";
+            if (checks.cidrMode() == CidrMode.OFF) {
+                refuse(rule, "cidr_authorizer is AllowAllCIDRAuthorizer");
+            } else if (isSuperuser && !checks.cidrChecksSuperusers()) {
+                refuse(rule, "the role is a superuser and cidr_checks_for_superusers is false");
+            } else if (checks.cidrMode() == CidrMode.MONITOR) {
+                warn(rule, "cidr_authorizer_mode is MONITOR");
+            }
+        }
+        return warnings;
+    }
+
+    /// @return warnings for the client
+    public List<String> check(SchemaStatement statement) {
+        if (!checks.isLocalAndOpen() && setsMask(statement)) {
+            needsAuthorizer("MASKED WITH");
+        }
+        return warnings;
+    }
+
+    private void needsAuthorizer(String rule) {
+        if (!checks.checksPermissions()) {
+            refuse(rule, NO_AUTHORIZER);
+        } else if (checks.transitional()) {
+            warn(rule, "auth_transitional_mode is true");
+        }
+    }
+
+    private void refuse(String rule, String reason) {
+        if (!stores) {
+            throw CqlException.invalid(
+                    "%s is refused, because it would not be enforced: %s".formatted(rule, reason));
+        }
+        warn(rule, reason);
+    }
+
+    private void warn(String rule, String reason) {
+        warnings.add("%s is stored, but not enforced while %s".formatted(rule, reason));
+    }
+
+    private static boolean restricts(@Nullable Access access) {
+        return access != null && !access.all();
+    }
+
+    private static boolean setsMask(SchemaStatement statement) {
+        return switch (statement) {
+            case SchemaStatement.CreateTable create -> hasMask(create.columns());
+            case SchemaStatement.AlterTable(_, _, SchemaStatement.AddColumns add) ->
+                    hasMask(add.columns());
+            case SchemaStatement.AlterTable(_, _, SchemaStatement.AlterColumnMask alter) ->
+                    alter.mask() != null;
+            default -> false;
+        };
+    }
+
+    private static boolean hasMask(List<ColumnDefinition> columns) {
+        return columns.stream().anyMatch(column -> column.mask() != null);
+    }
+}
