@@ -598,6 +598,14 @@
 # After five failed logins from an address, its password checks wait up to this long. 0s disables that.
 # auth_failure_delay_max: 1s
 
+# Accept new passwords that are easy to guess, such as `cassandra` (manual/operate/passwords.md). For tests. The variable
+# HELENUS_ALLOW_TRIVIAL_PASSWORDS overrides it.
+# allow_trivial_passwords: false
+
+# Accept passwords and tokens without TLS from public addresses. Clients on private networks never need this.
+# The default is that of allow_unauthenticated_access.
+# allow_cleartext_passwords: false
+
 # Rules for new passwords (manual/operate/passwords.md). Below a _fail limit a password is rejected, and
 # below a _warn limit the client gets a warning.
 # password_policy:

@@ -1,5 +1,6 @@
 package io.helenus.engine.config;
 
+import io.helenus.engine.server.authentication.SuperuserSetup;
 import java.util.regex.Pattern;
 import java.util.ArrayList;
 import java.net.InetAddress;
@@ -16,7 +17,7 @@ final class AuthenticationSettings {
     private static final String CLUSTER_SECRET = "cluster_secret";
 
     /// The settings that a variable `HELENUS_NAME` also sets.
-    static final List<String> WITH_VARIABLES = List.of(ALLOW_UNAUTHENTICATED, CLUSTER_SECRET);
+    static final List<String> WITH_VARIABLES = List.of(ALLOW_UNAUTHENTICATED, CLUSTER_SECRET, "allow_trivial_passwords");
 
     private static final int SECRET_DISTINCT_CHARS_MIN = 8;
     private static final Pattern HOST_NAME = Pattern.compile("(\\*\\.)?[\\w-]+(\\.[\\w-]+)*");
@@ -35,7 +36,7 @@ final class AuthenticationSettings {
                         new ValueKind<>(
                                 (text, _) -> kind(text), AuthenticatorKind::simpleName, false),
                         values ->
-                                values.hasSuperuserPassword && !exposedAddresses(values).isEmpty()
+                                !values.superuserPassword.isEmpty() && !exposedAddresses(values).isEmpty()
                                         ? AuthenticatorKind.PASSWORD
                                         : AuthenticatorKind.ALLOW_ALL);
         var _ = AuthorizationSettings.className(VALIDATOR, List.of("SpiffeCertificateValidator"));
@@ -127,6 +128,13 @@ final class AuthenticationSettings {
                 problems.add(
                         "%s has '%s', must have only DNS names"
                                 .formatted(certificateHostNames.name(), name));
+            }
+        }
+        // With a spelt-out authenticator, roles may exist already. The node then checks the password once it knows.
+        if (options.isEnabled() && !values.isGiven(authenticator)) {
+            String refusal = Setting.PASSWORDS.policy(values).refusal(values.superuserPassword, SuperuserSetup.SUPERUSER, false);
+            if (refusal != null) {
+                problems.add(SuperuserSetup.PASSWORD_VARIABLE + " cannot be the superuser's password: " + refusal);
             }
         }
         if (options.transitional() && !options.isEnabled()) {

@@ -16,8 +16,8 @@ final class SettingValues {
     private final Map<Path, Long> volumeBytes = new ConcurrentHashMap<>();
     private final Map<Path, Boolean> earlierAuditLogs = new ConcurrentHashMap<>();
 
-    /// Whether the environment has the first superuser's password.
-    boolean hasSuperuserPassword;
+    /// The first superuser's password from the environment, or empty.
+    String superuserPassword = "";
 
     SettingValues(Machine machine) {
         this.machine = machine;
@@ -26,7 +26,7 @@ final class SettingValues {
     /// A copy to change, which does not measure the disks again.
     SettingValues copy() {
         SettingValues copy = new SettingValues(machine);
-        copy.hasSuperuserPassword = hasSuperuserPassword;
+        copy.superuserPassword = superuserPassword;
         copy.given.putAll(given);
         copy.sources.putAll(sources);
         copy.volumeBytes.putAll(volumeBytes);

@@ -26,7 +26,6 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -129,8 +128,7 @@ public final class Settings extends SettingAccessors {
                     set(name, variables.get(variable), "variable " + variable);
                 }
             }
-            values.hasSuperuserPassword =
-                    !variables.getOrDefault(SuperuserSetup.PASSWORD_VARIABLE, "").isEmpty();
+            values.superuserPassword = variables.getOrDefault(SuperuserSetup.PASSWORD_VARIABLE, "");
             return this;
         }
 
@@ -212,14 +210,12 @@ public final class Settings extends SettingAccessors {
         }
 
         /// Lets a settings file be copied elsewhere together with the files that it names.
-        private String resolved(Setting<?> setting, SettingsFile.Entry entry) {
+        private String resolved(Setting<?> setting, SettingsFile.Entry entry) throws InvalidValueException {
             if (setting.kind().trait() != ValueKind.Trait.FILE || entry.origin().isEmpty()) {
                 return entry.text();
             }
             return setting.kind().list()
-                    ? Arrays.stream(entry.text().split(",", -1))
-                            .map(path -> resolved(path.strip()))
-                            .collect(Collectors.joining(","))
+                    ? ListText.join(ListText.split(entry.text()).stream().map(this::resolved))
                     : resolved(entry.text());
         }
 

@@ -8,6 +8,7 @@
 /// | `KeyStores`, `PemBlock`, `PemKeys`, `OpenSslKeys` | read PEM, PKCS#12 and JKS |
 /// | `CertificateAuthority` | issues and revokes certificates, with Bouncy Castle |
 /// | `DnsNames` | checks that a certificate's DNS name resolves to an address |
+/// | `HttpRoute` | the proxy and the certificate authorities for requests to object stores and identity providers |
 /// | `TlsClients` | the JDK's trust managers and client contexts |
 ///
 /// A store's format is recognized by its content:

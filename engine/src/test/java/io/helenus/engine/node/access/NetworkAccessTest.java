@@ -156,6 +156,14 @@ class NetworkAccessTest {
                 .containsExactly(secret.strip());
     }
 
+    @Test
+    void aTrivialPasswordClosesNoNode() {
+        String words = "network HELENUS_SUPERUSER_PASSWORD=cassandra";
+
+        assertThatThrownBy(() -> settings(words)).hasMessageContaining("cannot be the superuser's password");
+        assertThat(settings(words + " HELENUS_ALLOW_TRIVIAL_PASSWORDS=true").authentication().isRequired()).isTrue();
+    }
+
     @ParameterizedTest
     @CsvSource({"my-short-secret", "aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa"})
     void aGuessableSecretIsRefusedAndNotShown(String secret) {
