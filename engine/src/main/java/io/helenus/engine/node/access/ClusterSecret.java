@@ -20,12 +20,10 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// The secrets from which a node derives its certificate authorities. Used by the thread that starts the node.
 final class ClusterSecret {
-    private static final Logger LOG = LoggerFactory.getLogger(ClusterSecret.class);
     private static final String CLUSTER_FILE = "cluster-secret";
 
     /// For a node that needs a certificate only for clients. Each node has its own, so it must never be taken for the
@@ -124,7 +122,8 @@ final class ClusterSecret {
         Files.move(draft, unwritten, StandardCopyOption.ATOMIC_MOVE);
         DirectorySync.sync(unwritten.toAbsolutePath().resolveSibling(""));
         if (unwritten.endsWith(CLUSTER_FILE)) {
-            LOG.info(
+            // No static logger: the refusal runs before the server has configured its log.
+            LoggerFactory.getLogger(ClusterSecret.class).info(
                     "Generated the cluster's secret in {}; further nodes need it as HELENUS_CLUSTER_SECRET",
                     unwritten);
         }
