@@ -40,7 +40,7 @@ round-trips          5  round_trips.py --cassandra --repetitions 5
 first-minute         3  first-minute.sh --results RESULTS
 growth-rows         20  growth/rows.sh --results RESULTS
 neighbours           4  neighbours.sh
-authentication       8  authentication.sh --rounds 6
+authentication      15  authentication.sh --rounds 3
 vectors             10  vectors.sh --vectors 50000 --peer PEER
 feed-reads           2  change-feed-reads.py
 feed-reads-three     4  change-feed-reads.py --nodes 3 --replicas 2 --rows 500000

@@ -1,5 +1,12 @@
 package io.helenus.test.bench;
 
+import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.SSLContext;
+import java.security.cert.CertificateFactory;
+import java.security.KeyStore;
+import java.security.GeneralSecurityException;
+import java.io.InputStream;
+import com.datastax.oss.driver.api.core.ConsistencyLevel;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.CqlSessionBuilder;
 import com.datastax.oss.driver.api.core.cql.PreparedStatement;
@@ -17,48 +24,52 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
-/// Compares the CPU that two running nodes spend on prepared writes and reads. Short slices of load alternate between
-/// them, so both see the same machine. With a password, the client logs in to the second node as the role `app`.
+/// Compares the CPU that two running nodes or clusters spend on prepared writes and reads, at `QUORUM`. Short slices of load
+/// alternate between them, so both see the same machine. With a password, the client logs in to the second as the role
+/// `app`; with the certificate of an authority, it does so over TLS.
 ///
-///     PairedCost BASE_ADDRESS BASE_PID OTHER_ADDRESS OTHER_PID SLICES [PASSWORD]
+///     PairedCost BASE_ADDRESS BASE_PID,... OTHER_ADDRESS OTHER_PID,... SLICES [PASSWORD [CA_FILE]]
 final class PairedCost {
     private static final int PORT = 9042;
     private static final int ROWS = 2_000;
     private static final int IN_FLIGHT = 128;
-    private static final int WARM_UP_SLICES = 250;
+    private static final int WARM_UP_SLICES_MAX = 250;
     private static final ByteBuffer VALUE = ByteBuffer.allocate(100);
 
     private record Server(
-            CqlSession session, long pid, PreparedStatement write, PreparedStatement read) {
-        static Server of(CqlSession session, String pid) {
+            CqlSession session, List<String> pids, PreparedStatement write, PreparedStatement read) {
+        static Server of(CqlSession session, String pids) {
             return new Server(
                     session,
-                    Long.parseLong(pid),
+                    List.of(pids.split(",", -1)),
                     session.prepare("INSERT INTO bench.kv (k, v) VALUES (?, ?)"),
                     session.prepare("SELECT v FROM bench.kv WHERE k = ?"));
         }
 
         /// Microseconds of server CPU for each operation of one slice.
         double slice(boolean writes) throws IOException, InterruptedException {
-            long before = cpuNanos(pid);
+            long before = cpuNanos(pids);
             run(session, writes ? key -> write.bind(key, VALUE) : key -> read.bind(key));
-            return (cpuNanos(pid) - before) / 1e3 / ROWS;
+            return (cpuNanos(pids) - before) / 1e3 / ROWS;
         }
     }
 
     private PairedCost() {}
 
-    public static void main(String[] arguments) throws IOException, InterruptedException {
+    public static void main(String[] arguments) throws IOException, InterruptedException, GeneralSecurityException {
         int slices = Integer.parseInt(arguments[4]);
         CqlSessionBuilder second = BenchSession.builder(new InetSocketAddress(arguments[2], PORT));
         if (arguments.length > 5) {
             second.withAuthCredentials("app", arguments[5]);
         }
+        if (arguments.length > 6) {
+            second.withSslContext(trusting(Path.of(arguments[6])));
+        }
         try (CqlSession toBase = BenchSession.open(new InetSocketAddress(arguments[0], PORT));
                 CqlSession toOther = second.build()) {
             Server base = Server.of(toBase, arguments[1]);
             Server other = Server.of(toOther, arguments[3]);
-            for (int i = 0; i < WARM_UP_SLICES; i++) {
+            for (int i = 0; i < Math.min(slices, WARM_UP_SLICES_MAX); i++) {
                 for (Server server : List.of(base, other)) {
                     var _ = server.slice(true) + server.slice(false);
                 }
@@ -66,6 +77,19 @@ final class PairedCost {
             compare("write", base, other, slices);
             compare("read", base, other, slices);
         }
+    }
+
+    private static SSLContext trusting(Path authority) throws IOException, GeneralSecurityException {
+        KeyStore store = KeyStore.getInstance("PKCS12");
+        store.load(null, null);
+        try (InputStream in = Files.newInputStream(authority)) {
+            store.setCertificateEntry("ca", CertificateFactory.getInstance("X.509").generateCertificate(in));
+        }
+        TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
+        trust.init(store);
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(null, trust.getTrustManagers(), null);
+        return context;
     }
 
     private static void compare(String operation, Server base, Server other, int slices)
@@ -107,7 +131,7 @@ final class PairedCost {
         for (int key = 0; key < ROWS; key++) {
             free.acquire();
             var _ =
-                    session.executeAsync(statements.apply(key))
+                    session.executeAsync(statements.apply(key).setConsistencyLevel(ConsistencyLevel.QUORUM))
                             .whenComplete((_, failure) -> {
                                 failed.addAndGet(failure == null ? 0 : 1);
                                 free.release();
@@ -120,11 +144,13 @@ final class PairedCost {
     }
 
     /// Of the event loops and the commit log's agents. Clock ticks would be too coarse for a slice.
-    private static long cpuNanos(long pid) throws IOException {
+    private static long cpuNanos(List<String> pids) throws IOException {
         long nanos = 0;
-        try (Stream<Path> threads = Files.list(Path.of("/proc/" + pid + "/task"))) {
-            for (Path thread : threads.toList()) {
-                nanos += loopNanos(thread);
+        for (String pid : pids) {
+            try (Stream<Path> threads = Files.list(Path.of("/proc/" + pid + "/task"))) {
+                for (Path thread : threads.toList()) {
+                    nanos += loopNanos(thread);
+                }
             }
         }
         return nanos;
