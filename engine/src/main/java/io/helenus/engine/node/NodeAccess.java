@@ -193,15 +193,23 @@ final class NodeAccess implements NodeService {
     private void watch(RoleAuthenticator logins) {
         metadata.addListener((before, after) -> {
             if (before == null || before.roles() != after.roles()) {
-                logins.closeEndedLogins();
+                rolesChanged(logins);
             }
         });
+        rolesChanged(logins);
         tasks.define("login_expiry", "Closing connections whose token or password has expired")
                 .build(() -> {
                     logins.closeEndedLogins();
                     return Next.after(EXPIRY_CHECK_NANOS);
                 })
                 .schedule(EXPIRY_CHECK_NANOS);
+    }
+
+    private void rolesChanged(RoleAuthenticator logins) {
+        if (tokens != null) {
+            tokens.rolesChanged();
+        }
+        logins.closeEndedLogins();
     }
 
     PagingCipher pagingCipher() {

@@ -58,6 +58,7 @@ public final class TokenLogins {
     private final FairExecutor checks;
     private final ProviderKeys keys;
     private final TokenVerifier verifier;
+    private final DroppedRoles dropped = new DroppedRoles();
 
     /// Bounds the logins that wait for a fetch of keys or for the creation of a role.
     private final Semaphore waiting = new Semaphore(WAITING_MAX);
@@ -101,6 +102,11 @@ public final class TokenLogins {
         keys.start();
     }
 
+    /// To be called at the start, and after each change of the roles.
+    public void rolesChanged() {
+        dropped.update(roles.catalog(), wallMicros.getAsLong());
+    }
+
     @Nullable SignIn signIn() {
         SignIn signIn = keys.signIn();
         if (signIn != null && signIn.endpoints() == null) {
@@ -130,7 +136,7 @@ public final class TokenLogins {
                                 verified);
                     }
                     return needsRole(roles.catalog(), verified.role())
-                            ? createRole(verified.role(), client).thenApply(_ -> accept(verified))
+                            ? createRole(verified, client).thenApply(_ -> accept(verified))
                             : CompletableFuture.completedStage(accept(verified));
                 });
     }
@@ -182,7 +188,14 @@ public final class TokenLogins {
                 && options.groupRoles().stream().noneMatch(each -> each.role().equals(name));
     }
 
-    private CompletionStage<?> createRole(String name, InetSocketAddress client) {
+    private CompletionStage<?> createRole(VerifiedToken token, InetSocketAddress client) {
+        String name = token.role();
+        rolesChanged(); // the catalog shows a drop before the listeners have run
+        if (dropped.isDroppedSince(name, token.issuedMicros())) {
+            throw refusal(
+                    "it names the role %s, which may have been dropped since the token was issued; get a new token",
+                    token);
+        }
         List<RoleChange> creation =
                 List.of(new RoleChange.PutRole(Role.named(name).withLogin(true)));
         String operation =

@@ -18,6 +18,13 @@
 /// With `oidc.issuer`, a password that looks like a JWT goes to [io.helenus.engine.server.authentication.TokenLogins] first.
 /// Unless its signature is valid, it is then checked as the password of the given user.
 ///
+/// A login lasts as long as its role and its `LoginProof`: the password, the certificate identity or the token. Each
+/// request checks for a revocation. `OpenLogins` also checks all logins after each change of the roles and once a second,
+/// and has the ports close the connections of those that have ended. `DroppedRoles` keeps an old token from creating its
+/// dropped role again.
+///
+/// Without TLS, a client at one of the `PublicAddresses` is refused before a port asks for its credentials.
+///
 /// [io.helenus.engine.server.authentication.SuperuserSetup] runs once, on the thread that starts the node. Its files are in
 /// the data directory, in plain text and readable by the owner only:
 ///

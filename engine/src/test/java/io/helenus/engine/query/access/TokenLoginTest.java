@@ -194,6 +194,22 @@ final class TokenLoginTest {
     }
 
     @Test
+    void aDroppedRoleReturnsOnlyWithANewToken() throws Exception {
+        long now = Instant.now().getEpochSecond();
+        String old = issuer.token(issuer.claims("hal").claim("iat", now));
+        try (PeerConnection hal = connect(node)) {
+            assertThat(hal.logIn("token", old).lines()).containsExactly("done");
+            administer(node, "DROP ROLE hal");
+            assertThat(hal.awaitClose()).isTrue();
+        }
+        assertThat(attempt(node, "token", old)).endsWith("get a new token");
+
+        long later = Instant.now().getEpochSecond() + 1;
+        String fresh = issuer.token(issuer.claims("hal").claim("iat", later));
+        assertThat(attempt(node, "token", fresh)).isEqualTo("done");
+    }
+
+    @Test
     void aStatementIsNotForwardedWithoutItsSessionRoles() {
         ClientState client = new ClientState("client");
         Request request = new Request().reset(4, client);
