@@ -1,7 +1,9 @@
 package io.helenus.test.login;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.datastax.oss.driver.api.core.DriverException;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.CqlSessionBuilder;
 import io.helenus.engine.Helenus;
@@ -35,6 +37,7 @@ class CertificateLoginTest {
             try (CqlSession admin =
                     client(node, ca, stranger).withAuthCredentials("cassandra", password).build()) {
                 admin.execute("CREATE ROLE app WITH LOGIN = true");
+                admin.execute("GRANT SELECT ON system_views.clients TO app");
                 admin.execute("ADD IDENTITY 'spiffe://helenus/alice' TO ROLE 'app'");
                 try (CqlSession app = client(node, ca, alice).build()) {
                     assertThat(users(app))
@@ -45,7 +48,11 @@ class CertificateLoginTest {
         }
         try (Helenus node = start(ca, "org.apache.cassandra.auth.MutualTlsAuthenticator")) {
             try (CqlSession app = client(node, ca, alice).withAuthCredentials("x", "y").build()) {
+                node.session().execute("ALTER ROLE app WITH GENERATED PASSWORD");
                 assertThat(users(app)).containsOnly("app true TLSv1.3");
+
+                node.session().execute("DROP IDENTITY 'spiffe://helenus/alice'");
+                assertThatThrownBy(() -> users(app)).isInstanceOf(DriverException.class);
             }
             Logins.assertRefused(
                     client(node, ca, stranger).withAuthCredentials("cassandra", password),

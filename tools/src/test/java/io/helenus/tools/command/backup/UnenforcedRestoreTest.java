@@ -1,0 +1,60 @@
+package io.helenus.tools.command.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A restore keeps the rules that a client could not create on its target.
+@Tag("ci")
+@EnabledOnOs(OS.LINUX) // where all of 127.0.0.0/8 is this machine
+final class UnenforcedRestoreTest {
+    private static final String HOST = "127.0.103.19";
+
+    @TempDir private Path directory;
+
+    private BackupNode start(String name) throws IOException {
+        return BackupNode.start(
+                directory.resolve(name),
+                HOST,
+                "admin_address=" + HOST,
+                "backup_location=file://" + directory.resolve("location"),
+                "authenticator=PasswordAuthenticator",
+                "authorizer=AllowAllAuthorizer",
+                "network_authorizer=AllowAllNetworkAuthorizer");
+    }
+
+    @Test
+    void grantsMasksAndLimitsAreRestoredWithWarnings() throws IOException {
+        String setPassword = "ALTER ROLE cassandra WITH PASSWORD = 'pw'";
+        String login = " --name b -u cassandra --password pw";
+        try (BackupNode node = start("source")) {
+            node.execute(
+                    """
+                    CREATE KEYSPACE k WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 1};
+                    CREATE TABLE k.t (id int PRIMARY KEY, card text MASKED WITH DEFAULT);
+                    CREATE ROLE app WITH ACCESS TO DATACENTERS {'datacenter1'};
+                    GRANT SELECT ON k.t TO app;
+                    """
+                            + setPassword);
+            var _ = node.run(0, "create" + login);
+        }
+        try (BackupNode node = start("target")) {
+            node.execute(setPassword);
+
+            assertThat(node.run(0, "restore" + login))
+                    .contains(
+                            "MASKED WITH is stored, but not enforced",
+                            "ACCESS TO DATACENTERS is stored, but not enforced",
+                            "GRANT is stored, but not enforced");
+            assertThat(node.rows("LIST ALL PERMISSIONS OF app").toString()).contains("k.t");
+            assertThat(node.rows("LIST ROLES OF app").toString()).contains("datacenter1");
+            assertThat(node.rows("DESCRIBE TABLE k.t").toString()).contains("MASKED WITH");
+        }
+    }
+}
