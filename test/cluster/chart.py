@@ -1,24 +1,30 @@
 #!/usr/bin/python3
 """Runs the Helm chart under the real Kubernetes controllers, with a test kubelet and real nodes.
 
-Needs openssl, and micromamba to install Kubernetes and Helm. Everything listens on loopback.
+Needs openssl, iproute2, and micromamba to install Kubernetes and Helm. It runs in a private network.
 """
 
 import argparse
+import base64
 import re
 import socket
+import ssl
+import urllib.request
 from collections.abc import Callable
 
+import wire
 from harness import ROOT, release_checkout, say, wait_until, workspace
-from kube_control_plane import ControlPlane
+from kube_control_plane import ControlPlane, install_programs
 from kube_kubelet import Kubelet
-from kube_release import CHART, SECONDS, WAIT, Release
+from kube_release import CHART, PASSWORD, SECONDS, WAIT, Release
+from private_network import enter_private_network
 
 # As in the manual's example.
 IMAGE = "registry.example.com/helenus:1"
 ZONES = ["eu-west-1a", "eu-west-1b", "eu-west-1c"]
 FIRST, SECOND, THIRD = (f"db-{zone}-0" for zone in ZONES)
-OLD_IMAGE = "helenus:1.1"
+OLD_IMAGE, OPEN_IMAGE = "helenus:1.1", "helenus:1.3"
+NETWORK = "10.114.0."
 MORE_VALUES = """
 dynamodbPort: 8000
 podAnnotations: {team: storage}
@@ -33,14 +39,15 @@ def install_example(kubelet: Kubelet) -> Release:
     page = (ROOT / "tools/manual/operate/kubernetes.md").read_text()
     file = kubelet.work / "values.yaml"
     file.write_text(page.split("```yaml")[1].split("```")[0] + MORE_VALUES)
-    release = Release(kubelet, "example", is_secure=True)
+    release = Release(kubelet, "example", has_own_secrets=True)
     release.kubectl("create", "priorityclass", "database", "--value=1000")
     release.install(f"--values={file}", f"--set=replicas=1,backup.location=file://{kubelet.work}/backups")
     return release
 
 
 def values(release: Release) -> None:
-    for options in "replicas=1", "podMonitor.enabled=true,backup.credentialsSecret=s3", "jobs.enabled=false":
+    for options in ("replicas=1", "podMonitor.enabled=true,backup.credentialsSecret=s3",
+                    "jobs.enabled=false,passwordSecret=a,clusterSecret=b"):
         release.api.command("helm", "lint", "--strict", CHART, f"--set={options}")
     pod = release.nodes()[FIRST]
     user = pod.spec["securityContext"]["runAsUser"]
@@ -121,6 +128,75 @@ def resize(release: Release) -> None:
         wait_until("the pods are gone", lambda: release.nodes().keys() == before, SECONDS)
 
 
+def define_pod_monitors(release: Release) -> None:
+    schema = {"openAPIV3Schema": {"type": "object", "x-kubernetes-preserve-unknown-fields": True}}
+    name = "podmonitors.monitoring.coreos.com"
+    release.api.send("POST", "/apis/apiextensions.k8s.io/v1/customresourcedefinitions", {
+        "metadata": {"name": name},
+        "spec": {"group": "monitoring.coreos.com", "scope": "Namespaced",
+                 "names": {"plural": "podmonitors", "kind": "PodMonitor"},
+                 "versions": [{"name": "v1", "served": True, "storage": True, "schema": schema}]}})
+    release.kubectl("wait", "--for=condition=Established", f"crd/{name}")
+
+
+def assert_closed(release: Release) -> None:
+    for pod in release.nodes().values():
+        assert "HELENUS_ALLOW_UNAUTHENTICATED_ACCESS" not in pod.environment
+        assert wire.Connection(pod.address).query("SELECT * FROM system.local").error is not None
+        with socket.create_connection((pod.address, 9180)) as scraper:
+            scraper.sendall(b"GET /metrics HTTP/1.0\r\n\r\n")
+            assert b" 401 " in scraper.makefile("rb").readline()
+
+
+def credentials(release: Release) -> None:
+    """The defaults are closed, and what they generate outlives everything but the volumes."""
+    define_pod_monitors(release)
+    options = f"--set=image={IMAGE},replicas=1,podMonitor.enabled=true"
+    release.install(options)
+    assert_closed(release)
+    assert "db-credentials" in release.api.command("helm", "-n", release.namespace, "get", "notes", "db")
+    assert "\nUN " in release.nodetool("db-0", "status")
+    pod = release.nodes()["db-0"]
+    context = ssl.create_default_context(cadata=pod.execute("cat", "/var/lib/helenus/ca.pem"))
+    context.wrap_socket(socket.create_connection((pod.address, 9042)), server_hostname="db-cql").close()
+    keys = release.kubectl("get", "podmonitor", "db", "-o=jsonpath={..username.key} {..password.key}")
+    login = base64.b64encode(":".join(map(release.generated, keys.split())).encode()).decode()
+    scraper = urllib.request.build_opener(urllib.request.ProxyHandler({}),
+                                          urllib.request.HTTPSHandler(context=context))
+    scraper.addheaders = [("Authorization", f"Basic {login}")]
+    assert b"helenus_" in scraper.open(f"https://{pod.address}:9180/metrics").read()
+
+    generated = release.generated("password"), release.generated("cluster-secret")
+    assert "kind: Secret" not in release.helm("template", CHART, options)
+    release.upgrade("--set=serviceAnnotations.a=b", *WAIT)
+    release.helm("rollback", *WAIT)
+    release.uninstall()
+    wait_until("the pod is gone", lambda: not release.nodes())
+    release.install(options)
+    assert (release.generated("password"), release.generated("cluster-secret")) == generated
+    assert release.cluster_name() == "db.credentials"
+    release.kubectl("delete", "secret", "db-credentials")
+    assert "db-credentials is missing" in release.upgrade(succeeds=False)
+
+
+def closing(release: Release) -> None:
+    """An open release of 1.3 refuses the new default, and closes in three steps under load."""
+    release.install(f"--set=image={OPEN_IMAGE}",
+                    chart=release.kubelet.images[OPEN_IMAGE] / "conf/deploy/helm")
+    before, release.login = release.nodes(), ("app", PASSWORD)
+    with release.load(ready_min=2):
+        refusal = release.upgrade(f"--set=image={IMAGE}", succeeds=False)
+        assert "access=open" in refusal and "access=closing-1" in refusal, refusal
+        assert release.ready() == before
+        release.upgrade(f"--set=image={IMAGE},access=closing-1", *WAIT)
+        release.nodes()["db-0"].execute("cqlsh", "-e", f"""
+            CREATE ROLE app WITH LOGIN = true AND PASSWORD = '{PASSWORD}';
+            GRANT ALL PERMISSIONS ON KEYSPACE ks TO app""")
+        release.upgrade("--set=access=closing-2", *WAIT)
+        release.upgrade("--set=access=closed", *WAIT)
+    assert_closed(release)
+
+
 def single_seed(release: Release) -> None:
     release.install(f"--set=image={IMAGE},replicas=1")
     release.upgrade("--set=podAnnotations.restarted=1", *WAIT)
@@ -144,7 +220,7 @@ def upgrade(release: Release) -> None:
                     chart=release.kubelet.images[OLD_IMAGE] / "conf/deploy/helm")
     claims = release.kubectl("get", "pvc", "-o=jsonpath={..uid}")
     with release.load(ready_min=2):
-        release.helm("upgrade", CHART, "--reset-then-reuse-values", f"--set=image={IMAGE}", *WAIT)
+        release.helm("upgrade", CHART, "--reset-then-reuse-values", f"--set=image={IMAGE},access=open", *WAIT)
     assert [pod.container["image"] for pod in release.ready().values()] == [IMAGE] * 3
     assert release.kubectl("get", "pvc", "-o=jsonpath={..uid}") == claims
     assert release.cluster_name() == "Helenus"
@@ -155,7 +231,7 @@ def old_image(release: Release) -> None:
     """Holds an upgrade, without the defaults of the chart's new values, and returns to the old image."""
     release.install(f"--set=image={OLD_IMAGE},replicas=1",
                     chart=release.kubelet.images[OLD_IMAGE] / "conf/deploy/helm")
-    release.upgrade(f"--set=image={IMAGE},settings.hold_feature_level=7", *WAIT)
+    release.upgrade(f"--set=image={IMAGE},access=open,settings.hold_feature_level=7", *WAIT)
     assert "hold_feature_level" not in release.kubectl("get", "configmap", "db", "-o=yaml")
     assert release.ready()["db-0"].container["image"] == IMAGE
     release.helm("upgrade", CHART, "--reset-then-reuse-values", *WAIT,
@@ -167,7 +243,8 @@ def rendered(release: Release) -> None:
     """Upgrades with manifests from "helm template", which cannot look up the release."""
     manifests = release.kubelet.work / "manifests.yaml"
     for image, chart in (OLD_IMAGE, release.kubelet.images[OLD_IMAGE] / "conf/deploy/helm"), (IMAGE, CHART):
-        manifests.write_text(release.helm("template", chart, "--no-hooks", f"--set=image={image},replicas=1"))
+        options = f"--set=image={image},replicas=1" + (",access=open" if chart == CHART else "")
+        manifests.write_text(release.helm("template", chart, "--no-hooks", options))
         release.kubectl("apply", f"--filename={manifests}")
         wait_until(f"{image} is ready", lambda: any(
             pod.container["image"] == image for pod in release.ready().values()), SECONDS)
@@ -177,7 +254,7 @@ def rendered(release: Release) -> None:
 
 Scenario = Callable[[Release], None]
 ON_EXAMPLE: list[Scenario] = [values, bad_tag, bad_setting, lost_volume, larger_volumes, resize]
-ON_THEIR_OWN: list[Scenario] = [single_seed, one_zone, upgrade, old_image, rendered]
+ON_THEIR_OWN: list[Scenario] = [credentials, closing, single_seed, one_zone, upgrade, old_image, rendered]
 
 
 def name_of(scenario: Scenario) -> str:
@@ -201,17 +278,19 @@ def main() -> None:
     names = list(map(name_of, ON_EXAMPLE + ON_THEIR_OWN))
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("scenarios", nargs="*", default=names, help=f"default: {' '.join(names)}")
-    parser.add_argument("--control-plane", default="127.0.104.1", metavar="ADDRESS")
-    parser.add_argument("--pod-network", default="127.0.114", metavar="PREFIX")
     options = parser.parse_args()
     if unknown := set(options.scenarios) - set(names):
         parser.error(f"unknown scenarios: {' '.join(unknown)}")
     images = {IMAGE: ROOT}
     if {"upgrade", "old-image", "rendered"} & set(options.scenarios):
         images[OLD_IMAGE] = release_checkout("1.1")
+    if "closing" in options.scenarios:
+        images[OPEN_IMAGE] = release_checkout("1.3")
+    install_programs()
+    enter_private_network(NETWORK)
     with workspace(keep_on_failure=True) as (work, cleanup):
-        api = ControlPlane(cleanup, work, options.control_plane)
-        kubelet = Kubelet(cleanup, api, options.pod_network, ZONES, images)
+        api = ControlPlane(cleanup, work, NETWORK + "254")
+        kubelet = Kubelet(cleanup, api, NETWORK, ZONES, images)
         if shared := [each for each in ON_EXAMPLE if name_of(each) in options.scenarios]:
             check(install_example(kubelet), shared)
         for each in ON_THEIR_OWN:

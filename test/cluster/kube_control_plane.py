@@ -1,4 +1,4 @@
-"""A real Kubernetes control plane on one loopback address, with programs from conda-forge."""
+"""A real Kubernetes control plane on one address, with programs from conda-forge."""
 
 import http.client
 import json
@@ -15,7 +15,7 @@ from harness import USER_HOME, run, wait_until
 PACKAGES = ["etcd=3.4.16", "kubernetes-server=1.34.3", "kubernetes-client=1.34.3", "kubernetes-helm=4.2.0"]
 CACHE = Path(os.environ.get("XDG_CACHE_HOME", f"{USER_HOME['HOME']}/.cache"))
 PROGRAMS = CACHE / "helenus/kubernetes-1.34/bin"
-# The controllers of endpoints are missing, because the API server refuses loopback addresses there.
+# The controllers of endpoints are missing, because nothing here routes to services.
 CONTROLLERS = ("statefulset,job,disruption,garbagecollector,serviceaccount,root-ca-cert-publisher,"
                "persistentvolume-binder,pvc-protection")
 PORT = 6443
@@ -27,6 +27,12 @@ class ApiError(Exception):
         self.status = status
 
 
+def install_programs() -> None:
+    if not (PROGRAMS / "helm").exists():
+        run("micromamba", "create", "-y", "-q", "-p", PROGRAMS.parent, "--override-channels", "-c",
+            "conda-forge", *PACKAGES)
+
+
 def self_signed(key: Path, certificate: Path, names: str) -> None:
     run("openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-subj", "/CN=test", "-days", "365",
         "-addext", f"subjectAltName={names}", "-keyout", key, "-out", certificate)
@@ -36,9 +42,6 @@ class ControlPlane:
     """etcd, the API server with RBAC, the controllers and the scheduler."""
 
     def __init__(self, cleanup: ExitStack, work: Path, address: str) -> None:
-        if not (PROGRAMS / "helm").exists():
-            run("env", f"HOME={USER_HOME['HOME']}", "micromamba", "create", "-y", "-q", "-p", PROGRAMS.parent,
-                "--override-channels", "-c", "conda-forge", *PACKAGES)
         self.cleanup, self.work, self.address = cleanup, work, address
         self.key, self.certificate, config = work / "api.key", work / "api.crt", work / "kubeconfig"
         self.token = secrets.token_hex(16)
@@ -63,7 +66,7 @@ class ControlPlane:
             f"--service-account-key-file={self.key}", f"--service-account-signing-key-file={self.key}",
             f"--service-account-issuer={cluster['server']}", f"--token-auth-file={work}/tokens",
             "--authorization-mode=RBAC", "--disable-admission-plugins=TaintNodesByCondition",
-            f"--service-cluster-ip-range={address.rpartition('.')[0]}.128/25")
+            "--service-cluster-ip-range=10.96.0.0/24")
         wait_until("the API server is ready", lambda: self.is_ready(server), 300)
         common = f"--kubeconfig={config}", "--leader-elect=false", "--secure-port=0"
         self.spawn("kube-controller-manager", *common, f"--controllers={CONTROLLERS}",

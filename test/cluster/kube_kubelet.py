@@ -1,4 +1,4 @@
-"""A test kubelet, volume provisioner and DNS. Each pod is a local process at a new loopback address.
+"""A test kubelet, volume provisioner and DNS. Each pod is a process in a new network namespace.
 
 There are no containers: a mount is a directory, whose path replaces the mount path in arguments, variables
 and files. Only a pod's first container runs, and only its readiness is probed.
@@ -19,6 +19,7 @@ from typing import Any
 
 from harness import HTTP
 from kube_control_plane import PORT, ApiError, ControlPlane
+from private_network import Host
 
 LOG_PORT = 10250
 RESTART_SECONDS = 10
@@ -34,6 +35,9 @@ class Pod:
         self.root.mkdir(parents=True)
         self.output = self.root / "output"
         self.output.touch()
+        self.mounts = self.container.get("volumeMounts", [])
+        self.cleanup = ExitStack()
+        self.host = Host(self.cleanup, address)
         self.process: subprocess.Popen[bytes] | None = None
         self.phase, self.is_ready = "Pending", False
         self.reported: object = None
@@ -41,8 +45,8 @@ class Pod:
         self.start_at = self.probe_at = self.kill_at = 0.0
 
     def relocate(self, text: str) -> str:
-        paths = "|".join(re.escape(mount["mountPath"]) for mount in self.container["volumeMounts"])
-        return re.sub(paths, lambda path: f"{self.root}{path[0]}", text)
+        paths = "|".join(re.escape(mount["mountPath"]) for mount in self.mounts)
+        return re.sub(paths, lambda path: f"{self.root}{path[0]}", text) if paths else text
 
     def field(self, path: str) -> str:
         fields = {f"metadata.annotations['{key}']": value
@@ -68,8 +72,8 @@ class Pod:
         return {}
 
     def mount(self) -> None:
-        volumes = {volume["name"]: volume for volume in self.spec["volumes"]}
-        for mount in self.container["volumeMounts"]:
+        volumes = {volume["name"]: volume for volume in self.spec.get("volumes", [])}
+        for mount in self.mounts:
             volume, directory = volumes[mount["name"]], Path(f"{self.root}{mount['mountPath']}")
             directory.parent.mkdir(parents=True, exist_ok=True)
             if "persistentVolumeClaim" not in volume:
@@ -83,6 +87,7 @@ class Pod:
 
     def variables(self) -> dict[str, str]:
         values = self.kubelet.environment(self.namespace)
+        values["PATH"] = f"{self.kubelet.images[self.container['image']]}/tools/bin:{values['PATH']}"
         for each in self.container.get("env", []):
             value: str | None
             match each.get("valueFrom"):
@@ -98,16 +103,21 @@ class Pod:
                 values[each["name"]] = self.relocate(value)
         return values
 
-    def start(self, checkout: Path) -> None:
+    def start(self) -> None:
         self.mount()
-        program, *arguments = map(self.relocate, self.container["args"])
-        if arguments[0] in ("server", "config"):  # in place of wildcards, because the pods share a network
-            arguments += [f"--set=rpc_address={self.address}", f"--set=metrics_address={self.address}"]
+        self.environment = self.variables()
         with self.output.open("a") as output:
-            self.process = subprocess.Popen([checkout / "tools/bin" / program, *arguments], cwd=self.root,
-                                            env=self.variables(), stdin=subprocess.DEVNULL,
+            self.process = subprocess.Popen([*self.host.enter, *map(self.relocate, self.container["args"])],
+                                            cwd=self.root, env=self.environment, stdin=subprocess.DEVNULL,
                                             stdout=output, stderr=output)
         self.phase = "Running"
+
+    def execute(self, *command: str) -> str:
+        """As "kubectl exec" does."""
+        done = subprocess.run([*self.host.enter, *map(self.relocate, command)], env=self.environment,
+                              capture_output=True, text=True, timeout=400)
+        assert done.returncode == 0, done
+        return done.stdout
 
     def probe(self, probe: Any) -> None:
         self.probe_at = time.monotonic() + (probe["periodSeconds"] if self.is_ready else 0)
@@ -146,8 +156,8 @@ class Pod:
             if "readinessProbe" in self.container and now >= self.probe_at:
                 self.probe(self.container["readinessProbe"])
         elif self.phase in ("Pending", "Running") and now >= self.start_at:
-            if checkout := self.kubelet.images.get(self.container["image"]):  # any other cannot be pulled
-                self.start(checkout)
+            if self.container["image"] in self.kubelet.images:  # any other cannot be pulled
+                self.start()
         self.report()
 
     def report(self) -> None:
@@ -164,6 +174,10 @@ class Pod:
             process.kill()
             process.wait()
 
+    def remove(self) -> None:
+        self.kill()
+        self.cleanup.close()
+
 
 class Kubelet:
     """Stands for one Kubernetes node in each zone. `images` maps an image to a built checkout."""
@@ -171,7 +185,7 @@ class Kubelet:
     def __init__(self, cleanup: ExitStack, api: ControlPlane, network: str, zones: list[str],
                  images: dict[str, Path]) -> None:
         self.api, self.work, self.images = api, api.work, images
-        self.addresses = itertools.cycle(f"{network}.{number}" for number in range(1, 255))
+        self.addresses = itertools.cycle(f"{network}{number}" for number in range(1, 254))
         self.pods: dict[str, Pod] = {}  # by uid; replaced as a whole, because other threads read it
         api.send("POST", "/apis/storage.k8s.io/v1/storageclasses", {
             "metadata": {"name": "test",
@@ -228,7 +242,7 @@ class Kubelet:
                 self.sync()
         finally:
             for pod in self.pods.values():
-                pod.kill()
+                pod.remove()
 
     def provision(self, claim: Any) -> None:
         metadata, size = claim["metadata"], claim["spec"]["resources"]["requests"]
@@ -246,7 +260,7 @@ class Kubelet:
                   if "nodeName" in pod["spec"]}
         if listed.keys() != self.pods.keys():
             for uid in self.pods.keys() - listed.keys():
-                self.pods[uid].kill()
+                self.pods[uid].remove()
             self.pods = {uid: self.pods.get(uid) or Pod(self, pod, next(self.addresses))
                          for uid, pod in listed.items()}
             self.publish_names()

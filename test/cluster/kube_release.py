@@ -1,5 +1,6 @@
 """A Helm release named db in a namespace of its own, and a client that checks it at QUORUM."""
 
+import base64
 import ssl
 import threading
 from collections.abc import Iterator
@@ -11,27 +12,29 @@ from cassandra import ConsistencyLevel
 from cassandra.auth import PlainTextAuthProvider
 from cassandra.cluster import Cluster
 
-from harness import ROOT, helenus, say, wait_until
+from harness import ROOT, say, wait_until
 from kube_control_plane import self_signed
 from kube_kubelet import Kubelet, Pod
 
 CHART = ROOT / "conf/deploy/helm"
-PASSWORD = "from the secret"
+PASSWORD = "From the Secret 27"
 SECONDS = 600
 WAIT = "--wait", "--wait-for-jobs", "--timeout=15m"
 
 
 class Release:
-    def __init__(self, kubelet: Kubelet, namespace: str, is_secure: bool = False) -> None:
-        self.kubelet, self.api, self.namespace, self.is_secure = kubelet, kubelet.api, namespace, is_secure
+    def __init__(self, kubelet: Kubelet, namespace: str, has_own_secrets: bool = False) -> None:
+        self.kubelet, self.api, self.namespace = kubelet, kubelet.api, namespace
+        self.has_own_secrets = has_own_secrets
         self.domain = f"db.{namespace}.svc.cluster.local"
         self.certificate = kubelet.work / f"{namespace}.crt"
+        self.login: tuple[str, str] | None = None  # in place of the superuser's
         self.written: list[int] = []
         self.api.send("POST", "/api/v1/namespaces", {
             "metadata": {"name": namespace, "labels": {"pod-security.kubernetes.io/enforce": "restricted"}}})
-        if is_secure:
+        if has_own_secrets:
             key = self.certificate.with_suffix(".key")
-            self_signed(key, self.certificate, f"DNS:*.{self.domain}")
+            self_signed(key, self.certificate, f"DNS:*.{self.domain},DNS:localhost")
             self.kubectl("create", "secret", "generic", "db-tls", f"--from-file=tls.key={key}",
                          f"--from-file=tls.crt={self.certificate}", f"--from-file=ca.crt={self.certificate}")
             self.kubectl("create", "secret", "generic", "db-superuser", f"--from-literal=password={PASSWORD}")
@@ -68,12 +71,11 @@ class Release:
             for name, pod in self.kubelet.pods_in(self.namespace).items()), SECONDS)
 
     def nodetool(self, pod: str, *arguments: str) -> str:
-        variables = self.kubelet.environment(self.namespace)
-        if self.is_secure:
-            variables |= dict(HELENUS_USERNAME="cassandra", HELENUS_PASSWORD=PASSWORD,
-                              SSL_CERTFILE=str(self.certificate))
-        return helenus("node", *["--ssl"] * self.is_secure, "-h", f"{pod}.{self.domain}", *arguments, code=0,
-                       **variables)
+        return self.nodes()[pod].execute("nodetool", *arguments)
+
+    def generated(self, key: str) -> str:
+        encoded = self.kubectl("get", "secret", "db-credentials", f"-o=jsonpath={{.data.{key}}}")
+        return base64.b64decode(encoded).decode()
 
     def lose_volume(self, name: str) -> None:
         """Kills the node, as the loss of its host does, and returns once the pod has a successor."""
@@ -86,10 +88,13 @@ class Release:
     @contextmanager
     def session(self) -> Iterator[Any]:
         options: dict[str, object] = {}
-        if self.is_secure:
+        if self.has_own_secrets:
             context = ssl.create_default_context(cafile=self.certificate)
             context.check_hostname = False
-            options = dict(ssl_context=context, auth_provider=PlainTextAuthProvider("cassandra", PASSWORD))
+            options["ssl_context"] = context
+        password = next(iter(self.ready().values())).environment.get("HELENUS_SUPERUSER_PASSWORD")
+        if self.login or password:
+            options["auth_provider"] = PlainTextAuthProvider(*self.login or ("cassandra", password))
         with Cluster([pod.address for pod in self.ready().values()], protocol_version=4, connect_timeout=60,
                      control_connection_timeout=60, **options) as cluster:
             session = cluster.connect(wait_for_all_pools=True)

@@ -13,8 +13,8 @@ PREFIX = "127.0.34."
 UNUSED_MAC = "02:00:00:00:ff:ff"
 
 
-def enter_private_network() -> None:
-    """Restarts the script in a network namespace that has only a bridge."""
+def enter_private_network(prefix: str = PREFIX) -> None:
+    """Restarts the script in a network namespace that has only a bridge, at the address 254."""
     if os.environ.get("HELENUS_NAMESPACE_PID") != str(os.getpid()):
         helenus("version")  # a build may need the real network
         os.environ.update(HELENUS_NAMESPACE_PID=str(os.getpid()), HELENUS_BUILDING="1",
@@ -22,7 +22,7 @@ def enter_private_network() -> None:
         os.execvp("unshare", ["unshare", "--map-root-user", "--net", sys.executable, *sys.argv])
     # Without an address of its own, a bridge changes it whenever a port is added.
     run("sh", "-ec", "ip link add name hub address 02:00:00:00:00:01 type bridge")
-    run("sh", "-ec", configuration("hub", PREFIX + "254"))
+    run("sh", "-ec", configuration("hub", prefix + "254"))
 
 
 def configuration(device: str, address: str) -> str:

@@ -29,10 +29,15 @@ topologySpreadConstraints: []
 priorityClassName: ""
 terminationGracePeriodSeconds: 300
 
-# A secret with tls.key, tls.crt and ca.crt. Requires TLS of clients, and mutual TLS between nodes.
-tlsSecret: ""
-# A secret whose key "password" becomes that of the superuser "cassandra". Enables authentication and authorization.
+# "closed": clients log in, and nodes authenticate each other. "open": anybody who reaches a pod can read and change all data.
+# A running release goes from open to closed in three upgrades: "closing-1", "closing-2" and "closed".
+access: closed
+# A secret whose key "password" becomes that of the superuser "cassandra". Default: generated, in RELEASE-credentials.
 passwordSecret: ""
+# A secret whose key "cluster-secret" has at least 32 characters. Nodes issue their certificates from it. Default: generated.
+clusterSecret: ""
+# In place of the cluster secret, a secret with tls.key, tls.crt and ca.crt. Clients must then use TLS.
+tlsSecret: ""
 
 backup:
   location: "" # such as s3://bucket/prod?region=eu-west-1
@@ -46,6 +51,8 @@ serviceAccountAnnotations: {}
 podMonitor:
   enabled: false
   labels: {}
+  # A secret with the username and password of a role that has SELECT ON ALL MBEANS. Default: a job creates such a role.
+  loginSecret: ""
 
 # Settings of helenus.yaml. They override those of the chart.
 settings: {}
@@ -67,11 +74,11 @@ extraContainers: []
 podSecurityContext: {}
 securityContext: {}
 
-# The jobs that check an upgrade, expand volumes and replace the pods one at a time.
+# The jobs that generate credentials, check an upgrade, expand volumes and replace the pods one at a time.
 jobs:
-  # Without them the chart needs no roles, but Kubernetes updates all zones at once.
+  # Without them the chart needs no roles, but you provide the secrets, and Kubernetes updates all zones at once.
   enabled: true
-  # Default: image. It must be later than release 1.1.
+  # Default: image. It must be release 2.0 or later.
   image: ""
   # Turn this off if the settings need a file or secret that does not exist before the upgrade.
   checkSettings: true

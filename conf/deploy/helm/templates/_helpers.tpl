@@ -47,9 +47,27 @@ dynamodb_port: {{ . }}
 {{- end }}
 # On SIGTERM a node waits for its stop permit, and lets the drivers move to other nodes.
 stop_permit_timeout: 2m
-{{- if .Values.passwordSecret }}
+{{- if include "helenus.passwordSecret" . }}
 authenticator: PasswordAuthenticator
 authorizer: CassandraAuthorizer
+{{- end }}
+{{- if include "helenus.clusterSecret" . }}
+certificate_host_names:
+  {{- $service := print .Release.Name "-cql" }}
+  - {{ $service }}
+  {{- range list "" ".svc" ".svc.cluster.local" }}
+  - {{ $service }}.{{ $.Release.Namespace }}{{ . }}
+  {{- end }}
+{{- end }}
+{{- if eq (include "helenus.access" .) "closing-1" }}
+{{- /* A release that already requires logins, or TLS between nodes, keeps requiring them. */}}
+{{- if not (or .Values.passwordSecret (.Values.settings).authenticator) }}
+auth_transitional_mode: true
+{{- end }}
+{{- if not .Values.tlsSecret }}
+server_encryption_options:
+  internode_encryption: none
+{{- end }}
 {{- end }}
 {{- if .Values.tlsSecret }}
 client_encryption_options:

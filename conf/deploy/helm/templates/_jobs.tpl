@@ -4,6 +4,11 @@ app.kubernetes.io/name: helenus-job
 app.kubernetes.io/instance: {{ .Release.Name | quote }}
 {{- end }}
 
+{{- /* Jobs are immutable, so each change gets a new one. Under "helm template" the revision is always 1. */}}
+{{- define "helenus.jobSuffix" -}}
+{{ list .Release.Name .Release.Revision .Chart.Version .Values | toJson | sha256sum | trunc 8 }}
+{{- end }}
+
 {{- /* Takes the root, the name, and the weight if the object is a hook. */}}
 {{- define "helenus.jobMetadata" -}}
 metadata:
@@ -50,16 +55,22 @@ spec:
   affinity: {{ pick (.root.Values.affinity | default dict) "nodeAffinity" | toJson }}
 {{- end }}
 
-{{- /* A container that runs "helenus kubernetes"; further arguments follow. */}}
-{{- define "helenus.jobContainer" -}}
+{{- define "helenus.toolContainer" -}}
 image: {{ (.Values.jobs | default dict).image | default .Values.image | quote }}
 {{ include "helenus.container" . }}
 resources:
   requests: {cpu: 50m, memory: 128Mi}
   limits: {cpu: "1", memory: 384Mi}
+{{- end }}
+
+{{- /* A container that runs "helenus kubernetes"; further arguments follow. */}}
+{{- define "helenus.jobContainer" -}}
+{{ include "helenus.toolContainer" . }}
 args:
   - helenus
   - kubernetes
   - --credentials=/var/run/secrets/kubernetes.io/serviceaccount
   - --release={{ .Release.Name }}
+  {{- include "helenus.accessArguments" . | nindent 2 }}
+  {{- include "helenus.secretArguments" . | nindent 2 }}
 {{- end }}

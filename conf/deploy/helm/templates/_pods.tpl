@@ -16,7 +16,7 @@ imagePullPolicy: {{ .Values.imagePullPolicy | default "IfNotPresent" }}
 securityContext: {{ mergeOverwrite $context (.Values.securityContext | default dict) | toJson }}
 {{- end }}
 
-{{- /* The image, variables and mounts of a node, and of the check of its settings. Takes Values, Release and rack. */}}
+{{- /* The image, variables and mounts of a node, and of the check of its settings. Takes Values, Release, rack and isCheck. */}}
 {{- define "helenus.nodeContainer" -}}
 image: {{ .Values.image | quote }}
 {{ include "helenus.container" . }}
@@ -41,10 +41,15 @@ env:
   {{- end }}
   - name: HELENUS_STDERR_LEVEL
     value: {{ .Values.logLevel | default "INFO" }}
-  {{- with .Values.passwordSecret }}
-  - name: HELENUS_SUPERUSER_PASSWORD
-    valueFrom:
-      secretKeyRef: {name: {{ quote . }}, key: password}
+  {{- if ne (include "helenus.access" .) "closed" }}
+  - name: HELENUS_ALLOW_UNAUTHENTICATED_ACCESS
+    value: "true"
+  {{- end }}
+  {{- with include "helenus.passwordSecret" . }}
+  {{- include "helenus.secretVariable" (dict "root" $ "name" "HELENUS_SUPERUSER_PASSWORD" "secret" . "key" "password" "isCheck" $.isCheck) | nindent 2 }}
+  {{- end }}
+  {{- with include "helenus.clusterSecret" . }}
+  {{- include "helenus.secretVariable" (dict "root" $ "name" "HELENUS_CLUSTER_SECRET" "secret" . "key" "cluster-secret" "isCheck" $.isCheck) | nindent 2 }}
   {{- end }}
   {{- with .Values.env }}{{ toYaml . | nindent 2 }}{{ end }}
 {{- if or .Values.backup.credentialsSecret .Values.envFrom }}

@@ -11,6 +11,7 @@ rules:
   - {apiGroups: [apps], resources: [statefulsets], verbs: [delete], resourceNames: {{ toJson $sets }}}
   - {apiGroups: [""], resources: [pods, persistentvolumeclaims], verbs: [list]}
   - {apiGroups: [""], resources: [persistentvolumeclaims], verbs: [patch], resourceNames: {{ toJson $claims }}}
+  {{- include "helenus.secretRules" . | nindent 2 }}
 {{- if dig "checkSettings" true (.Values.jobs | default dict) }}
 ---
 # Fails the upgrade before it changes anything, if the image cannot be pulled or refuses the settings.
@@ -29,7 +30,7 @@ spec:
       {{- end }}
       containers:
         - name: check
-          {{- include "helenus.nodeContainer" (dict "Values" .Values "Release" .Release "rack" "rack1") | nindent 10 }}
+          {{- include "helenus.nodeContainer" (dict "Values" .Values "Release" .Release "rack" "rack1" "isCheck" true) | nindent 10 }}
           # With seeds, the certificate would have to name this pod.
           args: [helenus, config, check, /etc/helenus/chart/helenus.yaml, --set, seeds=]
           # The limits determine the heap, which the settings must fit.

@@ -1,9 +1,7 @@
 {{- if include "helenus.hasJobs" . }}
 {{- $account := print .Release.Name "-rollout" }}
 {{- $pods := include "helenus.pods" . | splitList " " }}
-{{- /* Jobs are immutable, so each change gets a new one. Under "helm template" the revision is always 1. */}}
-{{- $hash := list .Release.Name .Release.Revision .Chart.Version .Values | toJson | sha256sum | trunc 8 }}
-{{- $name := print (trunc 46 .Release.Name) "-rollout-" $hash }}
+{{- $name := print (trunc 46 .Release.Name) "-rollout-" (include "helenus.jobSuffix" .) }}
 {{ include "helenus.jobRole" (dict "root" . "name" $account) }}
 rules:
   - {apiGroups: [apps], resources: [statefulsets], verbs: [list]}
@@ -12,6 +10,7 @@ rules:
   - {apiGroups: [""], resources: [pods], verbs: [list]}
   - {apiGroups: [""], resources: [pods], verbs: [delete], resourceNames: {{ toJson $pods }}}
   - {apiGroups: [""], resources: [pods/eviction], verbs: [create], resourceNames: {{ toJson $pods }}}
+  {{- include "helenus.secretRules" . | nindent 2 }}
 ---
 # Not a hook: a rollout can outlast Helm's timeout, and the next upgrade or rollback must end it.
 apiVersion: batch/v1

@@ -31,6 +31,7 @@ spec:
         helenus/rack: {{ $rack | quote }}
         {{- with .Values.podLabels }}{{ toYaml . | nindent 8 }}{{ end }}
       {{- $annotations := dict "helenus/settings" (include "helenus.settings" .) }}
+      {{- $_ := set $annotations "helenus/access" (include "helenus.access" .) }}
       {{- if not .Values.podMonitor.enabled }}
       {{- $_ := merge $annotations (dict "prometheus.io/scrape" "true" "prometheus.io/port" "9180") }}
       {{- end }}

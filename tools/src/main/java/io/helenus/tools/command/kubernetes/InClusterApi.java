@@ -84,8 +84,10 @@ final class InClusterApi implements KubernetesApi, AutoCloseable {
                 throw new IOException("%s %s returned no JSON object".formatted(method, path));
             }
             if (response.statusCode() / 100 != 2) {
-                throw new IOException(
-                        "%s %s failed: %s".formatted(method, path, json.text("message")));
+                String failure = "%s %s failed: %s".formatted(method, path, json.text("message"));
+                throw json.text("reason").equals("AlreadyExists")
+                        ? new AlreadyExistsException(failure)
+                        : new IOException(failure);
             }
             return json;
         } catch (ExecutionException | TimeoutException | IllegalArgumentException e) {

@@ -12,4 +12,13 @@ interface KubernetesApi {
     /// @throws IOException with the server's message, unless the request succeeds
     Json.Members send(String method, String path, @Nullable Json body)
             throws IOException, InterruptedException;
+
+    /// The object that a request creates exists.
+    final class AlreadyExistsException extends IOException {
+        private static final long serialVersionUID = 1;
+
+        AlreadyExistsException(String message) {
+            super(message);
+        }
+    }
 }

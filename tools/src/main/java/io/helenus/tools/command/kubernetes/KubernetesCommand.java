@@ -9,6 +9,7 @@ import io.helenus.tools.lib.cli.Context;
 import io.helenus.tools.lib.cli.UsageException;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -23,7 +24,8 @@ public final class KubernetesCommand implements Command {
                     "kubernetes",
                     """
                     Runs a step of the Helm chart's upgrade, in a job of the chart. The step 'prepare' refuses to
-                    drop nodes that own data, and expands volumes. 'rollout' replaces outdated pods one at a time.\
+                    drop nodes that own data, and expands volumes. 'rollout' replaces outdated pods one at a time.
+                    Both first refuse a change of access that would cause an outage, and generate the credentials.\
                     """,
                     List.of(
                             new Option("--release", "NAME", "The Helm release."),
@@ -31,6 +33,11 @@ public final class KubernetesCommand implements Command {
                                     "--credentials",
                                     "DIR",
                                     "The service account's token, ca.crt and namespace."),
+                            new Option("--access", "VALUE", "The chart's value of that name."),
+                            new Option(
+                                    "--settings", "JSON", "The new settings that affect access."),
+                            new Option(
+                                    "--secret", "NAME", "Generate this secret unless it exists."),
                             new Option(
                                     "--pods",
                                     "NAME,NAME",
@@ -64,6 +71,12 @@ public final class KubernetesCommand implements Command {
                 };
         try (InClusterApi api = new InClusterApi(host, port, credentials)) {
             HelmRelease release = new HelmRelease(api, required(parsed, "--release"));
+            Access.of(required(parsed, "--access"), required(parsed, "--settings"))
+                    .requireCompatible(release.pods());
+            Optional<String> secret = parsed.value("--secret");
+            if (secret.isPresent()) {
+                new GeneratedSecret(release, secret.get(), new SecureRandom()).createIfAbsent(log);
+            }
             switch (parsed.operands().getFirst()) {
                 case "prepare" -> {
                     List<String> pods = List.of(required(parsed, "--pods").split(","));

@@ -1,6 +1,7 @@
 package io.helenus.tools.command.kubernetes;
 
 import io.helenus.engine.util.json.Json;
+import java.io.IOException;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -16,7 +17,22 @@ record Pod(Json.Members json) {
 
     /// Later charts put the settings into the pod.
     boolean isOfChart11() {
-        return json.object("metadata").object("annotations").text("helenus/settings").isEmpty();
+        return annotation("helenus/settings").isEmpty();
+    }
+
+    Access access() throws IOException {
+        return Access.of(annotation("helenus/access"), annotation("helenus/settings"));
+    }
+
+    boolean usesSecret(String secret) {
+        return json.object("spec").objects("containers").stream()
+                .flatMap(container -> container.objects("env").stream())
+                .map(variable -> variable.object("valueFrom").object("secretKeyRef").text("name"))
+                .anyMatch(secret::equals);
+    }
+
+    private String annotation(String key) {
+        return json.object("metadata").object("annotations").text(key);
     }
 
     boolean isTerminating() {

@@ -4,6 +4,8 @@
 /// | class | job |
 /// |---|---|
 /// | `KubernetesCommand` | parses the command line |
+/// | `Access` | refuses a change of authentication or TLS that the running pods or their clients could not follow |
+/// | `GeneratedSecret` | creates the release's passwords and cluster secret, once |
 /// | `UpgradePreparation` | before Helm applies a change: refuses to drop a serving node, and expands volumes |
 /// | `Rollout` | afterwards: replaces the outdated pods of all zones, one at a time |
 /// | `HelmRelease`, `Pod` | read the release's objects |
