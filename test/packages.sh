@@ -31,12 +31,20 @@ mirror() { # release
 
 # What follows runs in the empty Debian.
 
+secret=the-secret-of-a-cluster-in-an-empty-Debian
+
 # The output of a command has a text.
 has() { # text, command
   local text=$1 output
   shift
   output=$("$@" 2>&1) || fail "'$*' ended with $?: $output"
   [[ $output == *"$text"* ]] || fail "'$*' does not say '$text': $output"
+}
+
+refuses() { # text, command
+  local output
+  if output=$("${@:2}" 2>&1); then fail "'${*:2}' succeeded: $output"; fi
+  [[ $output == *"$1"* ]] || fail "'${*:2}' does not say '$1': $output"
 }
 
 as() { # user, command: becomes the command, so that signals reach it
@@ -130,7 +138,12 @@ try_deb() {
   [ -s /var/log/helenus/helenus.log ] || fail 'there is no log in /var/log/helenus'
   seen "  server with a changed setting, bulk load, stop"
 
-  apt-get install -qq -y -o Dpkg::Options::=--force-confold "$package" >/tmp/out 2>&1 || fail "upgrade: $(cat /tmp/out)"
+  local upgrade=(apt-get install -qq -y -o Dpkg::Options::=--force-confold "$package")
+  echo 'rpc_address: 0.0.0.0' >>/etc/helenus/helenus.yaml
+  refuses HELENUS_ALLOW_UNAUTHENTICATED_ACCESS=true "${upgrade[@]}"
+  [ -e /usr/lib/helenus/lib/gone.jar ] || fail 'the refused upgrade has changed the installation'
+  sed -i '$d' /etc/helenus/helenus.yaml
+  "${upgrade[@]}" >/tmp/out 2>&1 || fail "upgrade: $(cat /tmp/out)"
   [ ! -e /usr/lib/helenus/lib/gone.jar ] || fail 'the upgrade leaves jars of the earlier version'
   has "Helenus $(dpkg-deb --field "$package" Version | tr '~' -)" helenus version
   start helenus helenus server
@@ -147,6 +160,23 @@ try_deb() {
   seen "removal keeps data and settings, purge the data"
 }
 
+# A new installation, whose empty cluster gives way to a closed one.
+try_setup() {
+  rm -r /var/lib/helenus
+  apt-get install -qq -y /packages/helenus_*.deb >/tmp/out 2>&1 || fail "apt install: $(cat /tmp/out)"
+  start helenus helenus server
+  stop
+  has before-setup helenus security setup --address 10.0.0.1 --seeds 10.0.0.1 --set data_center=dc1 \
+    --secret-file <(echo "$secret")
+  has 'helenus 600' stat -c '%U %a' /etc/helenus/helenus.yaml
+  start helenus helenus server
+  refuses 'requires a user name' cqlsh 10.0.0.1 -e 'DESCRIBE KEYSPACES'
+  has dc1 env "HELENUS_PASSWORD=$(cat /var/lib/helenus/superuser-password)" nodetool -u cassandra status
+  stop
+  dpkg --purge helenus >/dev/null 2>&1
+  seen "helenus security setup"
+}
+
 # The steps of the container file, with the data that the purge has left.
 try_container() {
   local steps user command
@@ -157,9 +187,12 @@ try_container() {
   echo 'path-exclude /usr/share/doc/*' >/etc/dpkg/dpkg.cfg.d/slim # as in the base image
   bash -euc "$steps" >/tmp/out 2>&1 || fail "$steps: $(cat /tmp/out)"
   has_manual /usr/share/doc/helenus
-  start "$(id -un "$user")" env "$(sed -n 's/^ENV //p' /packages/Dockerfile)" MAX_HEAP_SIZE=512M "${command[@]}"
-  has '0.0.0.0' cqlsh -e "SELECT value FROM system_views.settings WHERE name = 'rpc_address'"
-  has ' 20000' cqlsh -e 'SELECT count(*) FROM shop.people'
+  local image=(env "$(sed -n 's/^ENV //p' /packages/Dockerfile)" MAX_HEAP_SIZE=512M)
+  refuses HELENUS_SUPERUSER_PASSWORD as "$(id -un "$user")" "${image[@]}" "${command[@]}"
+  image+=(HELENUS_SUPERUSER_PASSWORD=In-the-Container-27 "HELENUS_CLUSTER_SECRET=$secret")
+  start "$(id -un "$user")" "${image[@]}" "${command[@]}"
+  has '0.0.0.0' "${image[@]}" cqlsh -e "SELECT value FROM system_views.settings WHERE name = 'rpc_address'"
+  has ' 20000' "${image[@]}" cqlsh -e 'SELECT count(*) FROM shop.people'
   stop
   dpkg --purge helenus >/dev/null 2>&1
   seen "container file"
@@ -205,6 +238,7 @@ if [ "${1:-}" = --in-debian ]; then
   useradd --create-home ada
   try_deb
   try_container
+  try_setup
   try_tarballs
   exit
 fi
@@ -229,6 +263,7 @@ fi
 # Of the network only the loopback interface is there, and it is down at first.
 if [ "${1:-}" = --offline ]; then
   ip link set lo up
+  ip address add 10.0.0.1/32 dev lo
   exec env -i PATH=/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin HOME=/root DEBIAN_FRONTEND=noninteractive \
     chroot "$3" /usr/bin/bash /test.sh --in-debian "$2"
 fi

@@ -52,6 +52,7 @@ public final class SecurityCommand implements Command {
             "password_policy.validator_class_name=CassandraPasswordValidator";
 
     private enum Action {
+        SETUP("Make this host a node of a cluster whose nodes share a secret.", HostSetup.OPTIONS),
         INIT(
                 "Create an authority, and a key, certificate and settings file for each host.",
                 List.of(DIR, HOSTS, ADD_HOST, SET, DAYS)),
@@ -77,7 +78,8 @@ public final class SecurityCommand implements Command {
     }
 
     @Override
-    public int run(List<String> arguments, Context context) throws UsageException {
+    public int run(List<String> arguments, Context context)
+            throws UsageException, InterruptedException {
         String called = arguments.isEmpty() ? "" : arguments.getFirst();
         if (List.of("-h", "--help", "help").contains(called)) {
             context.out().print(help());
@@ -87,8 +89,9 @@ public final class SecurityCommand implements Command {
                 Stream.of(Action.values())
                         .filter(each -> each.text().equals(called))
                         .findFirst()
-                        .orElseThrow(
-                                () -> new UsageException("expected init, renew, client or revoke"));
+                        .orElseThrow(() ->
+                                new UsageException(
+                                        "expected setup, init, renew, client or revoke"));
         ArgumentParser parser =
                 new ArgumentParser("security " + called, action.summary, action.options);
         Parsed parsed = parser.parse(arguments.subList(1, arguments.size()));
@@ -97,12 +100,12 @@ public final class SecurityCommand implements Command {
             return DONE;
         }
         try {
-            SecurityDirectory directory = new SecurityDirectory(Path.of(required(parsed, DIR)));
             switch (action) {
-                case INIT -> init(directory, parsed, context.out());
-                case RENEW -> renew(directory, parsed, context.out());
-                case CLIENT -> client(directory, parsed, context.out());
-                case REVOKE -> revoke(directory, parsed, context.out());
+                case SETUP -> new HostSetup(parsed, context).run();
+                case INIT -> init(directory(parsed), parsed, context.out());
+                case RENEW -> renew(directory(parsed), parsed, context.out());
+                case CLIENT -> client(directory(parsed), parsed, context.out());
+                case REVOKE -> revoke(directory(parsed), parsed, context.out());
             }
             return DONE;
         } catch (IllegalArgumentException e) {
@@ -111,6 +114,10 @@ public final class SecurityCommand implements Command {
             context.err().println("helenus security: " + StartFailure.text(e));
             return FAILED;
         }
+    }
+
+    private static SecurityDirectory directory(Parsed parsed) throws UsageException {
+        return new SecurityDirectory(Path.of(required(parsed, DIR)));
     }
 
     private static void init(SecurityDirectory directory, Parsed parsed, PrintStream out)
