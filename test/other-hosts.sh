@@ -56,8 +56,10 @@ END
   exit_hooks+=(make_writable)
   mount -o remount,bind,ro /
 
+  export HELENUS_USERNAME=cassandra HELENUS_PASSWORD=Only-for-IPv6-27
   for n in 1 2; do
-    HELENUS_CONTAINER=true CASSANDRA_LISTEN_ADDRESS=fd00::$n CASSANDRA_RPC_ADDRESS=fd00::$n CASSANDRA_SEEDS=fd00::1 \
+    HELENUS_SUPERUSER_PASSWORD=$HELENUS_PASSWORD HELENUS_CLUSTER_SECRET=the-secret-of-two-nodes-with-only-IPv6 \
+      HELENUS_CONTAINER=true CASSANDRA_LISTEN_ADDRESS=fd00::$n CASSANDRA_RPC_ADDRESS=fd00::$n CASSANDRA_SEEDS=fd00::1 \
       MAX_HEAP_SIZE=256M start_node "node $n" --set admin_address=::1 --set "admin_port=719$n"
   done
   prints '' "$helenus" shell fd00::1 --request-timeout 60 -e "$(schema 2)"

@@ -1,5 +1,7 @@
 # A Helenus cluster of three nodes; see manual/operate/kubernetes.md. Build the image (manual/start/install.md), then:
 #
+#   (umask 077; set -C; printf 'HELENUS_SUPERUSER_PASSWORD=%s\nHELENUS_CLUSTER_SECRET=%s\n' \
+#     "$(openssl rand -hex 16)" "$(openssl rand -hex 32)" > .env)
 #   docker compose up --wait
 #
 # The nodes start together. To start them one after another with depends_on, remove first_seed_starts_alone=false.
@@ -11,6 +13,8 @@ x-node: &node
   environment:
     CASSANDRA_SEEDS: node1,node2,node3
     CASSANDRA_DC: dc1
+    HELENUS_SUPERUSER_PASSWORD: ${HELENUS_SUPERUSER_PASSWORD:?set it to the first password of the superuser cassandra}
+    HELENUS_CLUSTER_SECRET: ${HELENUS_CLUSTER_SECRET:?set it to the output of openssl rand -hex 32}
   mem_limit: 1g # the heap is half of this
   stop_grace_period: 2m
   restart: unless-stopped

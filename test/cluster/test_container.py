@@ -63,7 +63,7 @@ def test_the_modules_find_the_node_ready(container: Container) -> None:
 
 def test_init_scripts_run_once_under_a_mounted_authenticator(container: Container) -> None:
     (container.work / "cassandra.yaml").write_text("authenticator: PasswordAuthenticator\n")
-    container.variables["HELENUS_SUPERUSER_PASSWORD"] = "cassandra"
+    container.variables |= dict(HELENUS_SUPERUSER_PASSWORD="cassandra", HELENUS_ALLOW_TRIVIAL_PASSWORDS="true")
     container.scripts.mkdir()
     (container.scripts / "1.cql").write_text("CREATE KEYSPACE k; CREATE TABLE k.t (v text PRIMARY KEY);")
     (container.scripts / "2.sh").write_text("exit 3")
@@ -74,5 +74,7 @@ def test_init_scripts_run_once_under_a_mounted_authenticator(container: Containe
     (container.scripts / "2.sh").write_text("cqlsh -e \"INSERT INTO k.t (v) VALUES ('seeded')\"")
     output = container.start()
     assert "Startup complete" in output and "1.cql" not in output
-    assert "seeded" in container.cqlsh(*LOGIN, "-e", "SELECT v FROM k.t")
+    for login in LOGIN, ():
+        assert "seeded" in container.cqlsh(*login, "-e", "SELECT v FROM k.t")
+    del container.variables["HELENUS_SUPERUSER_PASSWORD"]
     assert "requires a user name" in container.cqlsh("-e", "SELECT v FROM k.t", succeeds=False)

@@ -1,9 +1,9 @@
 # A node in a container, from Debian's package. In the folder with the packages:
 #
 #   docker build -t helenus .
-#   docker run -p 127.0.0.1:9042:9042 -v helenus:/var/lib/helenus helenus
+#   docker run -e HELENUS_SUPERUSER_PASSWORD -p 9042:9042 -v helenus:/var/lib/helenus helenus
 #
-# There are no passwords yet: publish the port only where everybody may do everything.
+# The variable is the first password of the superuser "cassandra". Without it, the node does not start.
 FROM debian:stable-slim
 # The base image omits documentation, but log messages cite the manual.
 RUN --mount=type=bind,target=/packages dpkg --path-include='/usr/share/doc/helenus/*' --install /packages/helenus_*.deb && [ "$(id -u helenus)" = 999 ]

@@ -52,6 +52,7 @@ final class BroadcastAddressTest {
         settings.set("native_transport_port", Integer.toString(place.nativePort()));
         settings.set("admin_port", "0");
         settings.set("seeds", seeds);
+        settings.set("allow_unauthenticated_access", "true");
         return Helenus.start(settings.build());
     }
 
