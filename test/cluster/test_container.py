@@ -63,7 +63,8 @@ def test_the_modules_find_the_node_ready(container: Container) -> None:
 
 def test_init_scripts_run_once_under_a_mounted_authenticator(container: Container) -> None:
     (container.work / "cassandra.yaml").write_text("authenticator: PasswordAuthenticator\n")
-    container.variables |= dict(HELENUS_SUPERUSER_PASSWORD="cassandra", HELENUS_ALLOW_TRIVIAL_PASSWORDS="true")
+    container.variables |= dict(HELENUS_SUPERUSER_PASSWORD="cassandra",
+                                HELENUS_ALLOW_TRIVIAL_PASSWORDS="true")
     container.scripts.mkdir()
     (container.scripts / "1.cql").write_text("CREATE KEYSPACE k; CREATE TABLE k.t (v text PRIMARY KEY);")
     (container.scripts / "2.sh").write_text("exit 3")

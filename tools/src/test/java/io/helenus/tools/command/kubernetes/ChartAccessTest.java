@@ -43,7 +43,8 @@ final class ChartAccessTest {
                 {"metadata": {"name": "db-0", "annotations": {"helenus/access": "%s", "helenus/settings": "%s"}},
                  "spec": {"containers": [{"env": [{"valueFrom": {"secretKeyRef": {"name": "db-credentials"}}}]}]},
                  "status": {"conditions": [{"type": "Ready", "status": "%s"}]}}
-                """.formatted(access, settings(settings), ready);
+                """
+                        .formatted(access, settings(settings), ready);
         return (Json.Members) Json.parse(json);
     }
 
