@@ -47,7 +47,7 @@ def check_ports(authority: Path) -> None:
     assert opcode == ERROR and REFUSAL in text, text
     assert startup(PUBLIC, authority)[0] == AUTHENTICATE
     assert startup(PRIVATE)[0] == AUTHENTICATE
-    for target in f"{PUBLIC}:7180/v1/info", f"{PUBLIC}:9180/metrics":
+    for target in f"{PUBLIC}:7199/v1/info", f"{PUBLIC}:9180/metrics":
         refused = get(f"http://{target}", PUBLIC, authority)
         assert refused.startswith("HTTP/1.1 403") and REFUSAL in refused, refused
         assert "www-authenticate" not in refused.lower(), refused

@@ -360,6 +360,7 @@ final class DriverGuardrailsTest {
             String create =
                     "CREATE KEYSPACE k WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 1}";
             superuser.execute("CREATE ROLE app WITH LOGIN = true AND PASSWORD = 'open-sesame'");
+            superuser.execute("GRANT CREATE ON ALL KEYSPACES TO app");
 
             try (CqlSession app = logIn(node, "app", "open-sesame")) {
                 assertThatThrownBy(() -> app.execute(create))

@@ -21,7 +21,8 @@ public final class UnenforcedRules {
     /// The key of the custom payload that marks a statement of a restore. It grants no permission.
     public static final String RESTORE_PAYLOAD_KEY = "helenus-restore";
 
-    private static final String NO_AUTHORIZER = "authorizer is AllowAllAuthorizer";
+    /// Part of each warning.
+    public static final String WARNING = "is stored, but not enforced";
 
     private final AuthorizerOptions checks;
     private final boolean stores;
@@ -74,7 +75,7 @@ public final class UnenforcedRules {
 
     private void needsAuthorizer(String rule) {
         if (!checks.checksPermissions()) {
-            refuse(rule, NO_AUTHORIZER);
+            refuse(rule, "authorizer is AllowAllAuthorizer");
         } else if (checks.transitional()) {
             warn(rule, "auth_transitional_mode is true");
         }
@@ -89,7 +90,7 @@ public final class UnenforcedRules {
     }
 
     private void warn(String rule, String reason) {
-        warnings.add("%s is stored, but not enforced while %s".formatted(rule, reason));
+        warnings.add("%s %s while %s".formatted(rule, WARNING, reason));
     }
 
     private static boolean restricts(@Nullable Access access) {

@@ -1,5 +1,7 @@
 package io.helenus.tools.command.backup;
 
+import java.util.HashSet;
+import java.util.Set;
 import io.helenus.engine.query.access.UnenforcedRules;
 import java.nio.ByteBuffer;
 import java.util.Map;
@@ -35,9 +37,19 @@ import org.jspecify.annotations.Nullable;
 record TargetCluster(
         CqlContact contact, PrintWriter warnings, @Nullable ReplicationParams replication) {
 
-    /// The same session without warnings.
+    /// The same session with only the warnings about rules that the cluster does not enforce, each once.
     TargetCluster quiet() {
-        return new TargetCluster(contact, new PrintWriter(Writer.nullWriter()), replication);
+        Set<String> shown = new HashSet<>();
+        PrintWriter filter =
+                new PrintWriter(Writer.nullWriter()) {
+                    @Override
+                    public void println(String line) {
+                        if (line.contains(UnenforcedRules.WARNING) && shown.add(line)) {
+                            warnings.println(line);
+                        }
+                    }
+                };
+        return new TargetCluster(contact, filter, replication);
     }
 
     /// @return the server's reason if it rejects the statement, otherwise null

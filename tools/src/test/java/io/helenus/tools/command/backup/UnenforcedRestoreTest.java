@@ -2,10 +2,11 @@ package io.helenus.tools.command.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,8 +30,9 @@ final class UnenforcedRestoreTest {
                 "network_authorizer=AllowAllNetworkAuthorizer");
     }
 
-    @Test
-    void grantsMasksAndLimitsAreRestoredWithWarnings() throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void grantsMasksAndLimitsAreRestored(boolean throughTool) throws IOException {
         String setPassword = "ALTER ROLE cassandra WITH PASSWORD = 'pw'";
         String login = " --name b -u cassandra --password pw";
         try (BackupNode node = start("source")) {
@@ -38,7 +40,7 @@ final class UnenforcedRestoreTest {
                     """
                     CREATE KEYSPACE k WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 1};
                     CREATE TABLE k.t (id int PRIMARY KEY, card text MASKED WITH DEFAULT);
-                    CREATE ROLE app WITH ACCESS TO DATACENTERS {'datacenter1'};
+                    CREATE ROLE app WITH LOGIN = true AND ACCESS TO DATACENTERS {'datacenter1'};
                     GRANT SELECT ON k.t TO app;
                     """
                             + setPassword);
@@ -46,12 +48,12 @@ final class UnenforcedRestoreTest {
         }
         try (BackupNode node = start("target")) {
             node.execute(setPassword);
+            String line = "restore --from file://" + directory.resolve("location") + login;
 
-            assertThat(node.run(0, "restore" + login))
+            assertThat(throughTool ? node.runWithoutAdminPort(0, line) : node.run(0, line))
+                    .containsOnlyOnce("GRANT is stored, but not enforced")
                     .contains(
-                            "MASKED WITH is stored, but not enforced",
-                            "ACCESS TO DATACENTERS is stored, but not enforced",
-                            "GRANT is stored, but not enforced");
+                            "ACCESS TO DATACENTERS is stored, but not enforced");
             assertThat(node.rows("LIST ALL PERMISSIONS OF app").toString()).contains("k.t");
             assertThat(node.rows("LIST ROLES OF app").toString()).contains("datacenter1");
             assertThat(node.rows("DESCRIBE TABLE k.t").toString()).contains("MASKED WITH");
