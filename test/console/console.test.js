@@ -6,7 +6,7 @@ import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { after, afterEach, before, describe, test } from 'node:test';
 import { parseArgs } from 'node:util';
-import { Cluster, launchBrowser, newTab } from './fixture.js';
+import { Cluster, launchBrowser, newTab, submitLogin } from './fixture.js';
 
 /** @import { Browser, Locator, Page } from 'playwright-core' */
 
@@ -41,10 +41,12 @@ function watch(tab) {
   return tab;
 }
 
-/** @param {{username: string, password: string}} httpCredentials @param {'light' | 'dark'} colorScheme */
-async function openConsole(httpCredentials, colorScheme) {
-  const tab = watch(await newTab(browser, { httpCredentials, colorScheme }));
+/** @param {{username: string, password: string}} user @param {'light' | 'dark'} colorScheme */
+async function openConsole(user, colorScheme) {
+  const tab = watch(await newTab(browser, { colorScheme }));
   await tab.goto(cluster.url);
+  await submitLogin(tab, user);
+  await tab.getByRole('button', { name: 'Sign out' }).waitFor();
   return tab;
 }
 
@@ -121,7 +123,7 @@ describe('the console', () => {
 
   test('needs a login', async () => {
     const stranger = await browser.newContext({ ignoreHTTPSErrors: true });
-    for (const path of ['', 'console/main.js', 'v1/nodes?reports=tables']) {
+    for (const path of ['console/session', 'v1/nodes?reports=tables']) {
       assert.equal((await stranger.request.get(cluster.url + path)).status(), 401);
     }
     await stranger.close();
@@ -307,7 +309,7 @@ describe('the console', () => {
   });
 
   test('keeps a history without passwords', async () => {
-    const stored = async () => String(await page.evaluate('JSON.stringify(localStorage)'));
+    const stored = async () => String(await page.evaluate('JSON.stringify([localStorage, sessionStorage])'));
     await run("CREATE ROLE clerk WITH PASSWORD = 'hunter2'");
     await run("CREATE ROLE clerk WITH PASWORD 'hunter2'");
     await run('hunter2');

@@ -10,7 +10,7 @@ import { promisify } from 'node:util';
 import cassandra from 'cassandra-driver';
 import { chromium } from 'playwright-core';
 
-const HELENUS = fileURLToPath(new URL('../../tools/bin/helenus', import.meta.url));
+export const HELENUS = fileURLToPath(new URL('../../tools/bin/helenus', import.meta.url));
 const ADMIN_PORT = 7199;
 const WAIT_MILLIS = 90_000;
 const TIMEOUTS = ['read_request_timeout', 'write_request_timeout', 'range_request_timeout', 'request_timeout'];
@@ -131,7 +131,7 @@ export function launchBrowser() {
 }
 
 /**
- * A tab that answers the browser's password prompt, and accepts the cluster's own certificate authority.
+ * A tab of a new browser profile, which accepts the cluster's own certificate authority.
  * @param {import('playwright-core').Browser} browser @param {import('playwright-core').BrowserContextOptions} options
  */
 export async function newTab(browser, options) {
@@ -139,4 +139,11 @@ export async function newTab(browser, options) {
   const context = await browser.newContext({ ...defaults, ...options });
   context.setDefaultTimeout(WAIT_MILLIS);
   return context.newPage();
+}
+
+/** Fills in the login page. @param {import('playwright-core').Page} tab @param {{username: string, password: string}} user */
+export async function submitLogin(tab, { username, password }) {
+  await tab.getByLabel('Role', { exact: true }).fill(username);
+  await tab.getByLabel('Password').fill(password);
+  await tab.getByRole('button', { name: 'Sign in', exact: true }).click();
 }

@@ -2,7 +2,7 @@
 //
 //   node test/console/picture.js FIRST_ADDRESS tools/manual/operate/console.png
 import { setTimeout as sleep } from 'node:timers/promises';
-import { Cluster, launchBrowser, newTab } from './fixture.js';
+import { Cluster, launchBrowser, newTab, submitLogin } from './fixture.js';
 
 const [first = '127.0.0.1', path = 'console.png'] = process.argv.slice(2);
 const cluster = new Cluster(first);
@@ -13,8 +13,9 @@ try {
   const wave = (/** @type {number} */ seconds) => Math.sin((Date.now() / 1000 / seconds) * 2 * Math.PI);
   const stop = cluster.load('ada', () => ({ reads: 20 + 4 * wave(47) + 2 * wave(13), writes: 9 + 2 * wave(31) }));
   await sleep(20_000); // the JIT compiler warms up
-  const page = await newTab(browser, { httpCredentials: cluster.superuser, colorScheme: 'dark' });
+  const page = await newTab(browser, { colorScheme: 'dark' });
   await page.goto(cluster.url);
+  await submitLogin(page, cluster.superuser);
   await sleep(66_000);
   await page.screenshot({ path });
   await stop();

@@ -5,3 +5,4 @@ io.helenus.engine.node.automation.AutomationSettings
 io.helenus.engine.node.upgrade.UpgradeHold
 io.helenus.engine.node.settings.SettingsFeature
 io.helenus.engine.node.statements.NodeStatements$Declarations
+io.helenus.engine.server.console.ConsoleSettings

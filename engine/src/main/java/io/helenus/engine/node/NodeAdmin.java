@@ -19,6 +19,7 @@ import io.helenus.engine.node.threads.RequestThreads;
 import io.helenus.engine.replication.followup.FollowUps;
 import io.helenus.engine.server.admin.AdminRoute;
 import io.helenus.engine.server.admin.AdminServer;
+import io.helenus.engine.server.admin.ConsoleSessions;
 import io.helenus.engine.server.admin.NodeControl;
 import io.helenus.engine.server.admin.TableSelection;
 import io.helenus.engine.server.admin.routes.CompactionRoutes;
@@ -42,6 +43,7 @@ import io.helenus.engine.server.admin.routes.TableRoutes;
 import io.helenus.engine.server.admin.routes.TracingRoutes;
 import io.helenus.engine.server.admin.service.AdminService;
 import io.helenus.engine.server.console.ClusterCollector;
+import io.helenus.engine.server.console.ConsoleSettings;
 import io.helenus.engine.server.console.ManualSite;
 import io.helenus.engine.server.console.WebConsole;
 import io.helenus.engine.server.monitoring.sources.ClusterSource;
@@ -212,6 +214,10 @@ final class NodeAdmin implements NodeService {
                         all,
                         console,
                         access.adminGuard(),
+                        new ConsoleSessions(
+                                opened.options().settings().get(ConsoleSettings.IDLE_TIMEOUT),
+                                node.nanoTime(),
+                                opened.environment().random()),
                         node.nanoTime());
         server = started;
 

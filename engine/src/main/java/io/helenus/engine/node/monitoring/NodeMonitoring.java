@@ -5,7 +5,6 @@ import io.helenus.engine.node.options.NodeOptions;
 import io.helenus.engine.node.threads.NodeThreads;
 import io.helenus.engine.server.admin.AdminException;
 import io.helenus.engine.server.admin.AdminGuard;
-import io.helenus.engine.server.admin.ScrapeGuard;
 import io.helenus.engine.server.monitoring.MetricsServer;
 import io.helenus.engine.server.monitoring.Readiness;
 import io.helenus.engine.server.monitoring.sources.JvmSource;
@@ -43,7 +42,7 @@ public final class NodeMonitoring implements MetricsServer.Source, AutoCloseable
     private final NodeOptions options;
     private final Settings settings;
     private final TlsServer tls;
-    private volatile @Nullable ScrapeGuard guard;
+    private volatile @Nullable AdminGuard guard;
     private volatile @Nullable Attached attached;
     private volatile boolean isStopping;
     private @Nullable ThreadPoolExecutor scraper;
@@ -95,7 +94,7 @@ public final class NodeMonitoring implements MetricsServer.Source, AutoCloseable
 
     /// Until this is called, a scrape that needs a login is refused.
     public void checkLoginsWith(AdminGuard adminGuard) {
-        guard = new ScrapeGuard(adminGuard);
+        guard = adminGuard;
     }
 
     @Override
@@ -105,11 +104,11 @@ public final class NodeMonitoring implements MetricsServer.Source, AutoCloseable
 
     @Override
     public CompletionStage<Void> admit(Channel channel, @Nullable String authorization) {
-        ScrapeGuard logins = guard;
+        AdminGuard logins = guard;
         return logins == null
                 ? CompletableFuture.failedStage(
                         new AdminException(AdminException.Reason.UNAVAILABLE, "not ready"))
-                : logins.admit(channel, authorization);
+                : logins.admitScrape(channel, authorization);
     }
 
     /// Starts to export the node's metrics, once its services exist.

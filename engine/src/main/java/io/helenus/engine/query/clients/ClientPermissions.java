@@ -34,6 +34,12 @@ public record ClientPermissions(Authorizer authorizer, boolean requiresLogin) {
         return operation.ofRole(caller.name());
     }
 
+    /// Why the caller is limited to its own role; null if it is not.
+    public @Nullable String limit(ClientOperation.Kind kind, @Nullable Principal caller) {
+        CqlException denial = denial(kind, caller);
+        return denial == null ? null : denial.getMessage();
+    }
+
     private @Nullable CqlException denial(ClientOperation.Kind kind, @Nullable Principal caller) {
         if (!kind.isListing() && !authorizer.checksPermissions()) {
             return !requiresLogin || authorizer.isSuperuser(caller)

@@ -2,8 +2,8 @@ package io.helenus.engine.server.admin;
 
 import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.error.CqlException;
-import io.helenus.engine.error.ErrorCode;
 import io.helenus.engine.server.admin.web.BrowserPolicy;
+import io.helenus.engine.server.admin.web.ConsolePath;
 import io.helenus.engine.server.admin.web.WebApplication;
 import io.helenus.engine.server.authentication.Login;
 import io.helenus.engine.server.oidc.SignIn;
@@ -18,6 +18,7 @@ import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpObjectAggregator;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpServerCodec;
@@ -33,6 +34,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,8 +56,8 @@ final class AdminConnection extends HttpConnection<FullHttpRequest> {
     private final AdminServer.Shared shared;
     private boolean hasRequest;
 
-    /// A Basic challenge would make a browser prompt for a password. Other threads read it after a hand-off.
-    private boolean hasBearerToken;
+    /// For a response with status 401. Other threads read it after a hand-off.
+    private String challenge = "";
 
     private AdminConnection(Channel channel, AdminServer.Shared shared) {
         super(channel);
@@ -96,32 +98,69 @@ final class AdminConnection extends HttpConnection<FullHttpRequest> {
                 answer(200, Objects.requireNonNull(shared.identity().get()));
                 return;
             }
-            if (received.method().equals("GET")
-                    && WebApplication.isNeededForSignIn(received.rawPath())
-                    && shared.guard().signIn() != null) {
-                submit(received, Login.ANONYMOUS);
-                return;
-            }
-            String authorization = request.headers().get(HttpHeaderNames.AUTHORIZATION);
-            hasBearerToken = AdminGuard.isBearer(authorization);
-            Callbacks.whenComplete(
-                    shared.guard().login(channel, authorization),
-                    (login, failure) -> {
-                        if (failure == null) {
-                            submit(received, login);
-                        } else {
-                            refuseLogin(Callbacks.unwrap(failure));
-                        }
-                    });
+            shared.guard().requireConfidential(channel);
+            challenge = BrowserPolicy.challenge(request);
+            admit(received, request.headers().get(HttpHeaderNames.AUTHORIZATION));
         } catch (AdminException e) {
             answer(e.reason().status(), error(e.getMessage()));
         }
+    }
+
+    private void admit(Received received, @Nullable String authorization) {
+        ConsoleLogins logins = shared.logins();
+        String token = ConsoleLogins.token(authorization);
+        ConsolePath path = received.consolePath();
+        if (path == null || path.needsLogin()) {
+            then(
+                    logins.login(channel, authorization),
+                    login -> {
+                        if (path == ConsolePath.ACTIVITY) {
+                            logins.sessions().extend(token);
+                            answer(200, Json.object());
+                        } else {
+                            login.onEnd(
+                                    channel.closeFuture(),
+                                    () -> {
+                                        var _ = channel.close();
+                                    });
+                            submit(received, login);
+                        }
+                    });
+            return;
+        }
+        switch (path) {
+            case SIGN_IN -> answer(200, logins.offer(channel));
+            case LOGIN -> then(logins.signIn(channel, received.body()), json -> answer(200, json));
+            case LOGOUT -> {
+                logins.sessions().close(token);
+                answer(200, Json.object());
+            }
+            default -> submit(received, Login.ANONYMOUS);
+        }
+    }
+
+    private <T> void then(CompletionStage<T> login, Consumer<T> admitted) {
+        Callbacks.whenComplete(
+                login,
+                (result, failure) -> {
+                    if (failure == null) {
+                        admitted.accept(result);
+                    } else {
+                        fail("A login", failure);
+                    }
+                });
     }
 
     /// A request that is not parsed yet: before the login, even "no such path" would tell too much.
     private record Received(InetSocketAddress client, String method, String uri, String body) {
         String rawPath() {
             return new QueryStringDecoder(uri).rawPath();
+        }
+
+        /// Null unless the console has this path, with this method.
+        @Nullable ConsolePath consolePath() {
+            ConsolePath path = ConsolePath.of(rawPath());
+            return path != null && path.method().equals(method) ? path : null;
         }
 
         boolean isForConsole() {
@@ -145,16 +184,6 @@ final class AdminConnection extends HttpConnection<FullHttpRequest> {
                         request, received.isForConsole(), shared.guard().requiresLogin());
         if (refusal != null) {
             throw new AdminException(AdminException.Reason.FORBIDDEN, refusal);
-        }
-    }
-
-    private void refuseLogin(Throwable failure) {
-        if (failure instanceof CqlException e && e.code() != ErrorCode.OVERLOADED) {
-            answer(
-                    AdminException.Reason.UNAUTHENTICATED.status(),
-                    error("authentication failed: " + e.getMessage()));
-        } else {
-            answer(503, error("the login could not be checked: " + failure.getMessage()));
         }
     }
 
@@ -191,7 +220,6 @@ final class AdminConnection extends HttpConnection<FullHttpRequest> {
                         received.rawPath(),
                         received.body(),
                         login.principal(),
-                        signIn,
                         received.client(),
                         () -> !channel.isActive());
         String operation = LogText.line(request.method() + " " + request.path(), LOGGED_CHARS_MAX);
@@ -368,14 +396,11 @@ final class AdminConnection extends HttpConnection<FullHttpRequest> {
         int status = answer.status();
         FullHttpResponse response =
                 response(HttpResponseStatus.valueOf(status), answer.contentType(), answer.body());
-        response.headers().set("x-content-type-options", "nosniff");
+        response.headers()
+                .set("x-content-type-options", "nosniff")
+                .set(HttpHeaderNames.CACHE_CONTROL, HttpHeaderValues.NO_STORE);
         if (status == AdminException.Reason.UNAUTHENTICATED.status()) {
-            response.headers()
-                    .set(
-                            HttpHeaderNames.WWW_AUTHENTICATE,
-                            hasBearerToken
-                                    ? "Bearer realm=\"Helenus\", error=\"invalid_token\""
-                                    : "Basic realm=\"Helenus\", charset=\"UTF-8\"");
+            response.headers().set(HttpHeaderNames.WWW_AUTHENTICATE, challenge);
         }
         return response;
     }

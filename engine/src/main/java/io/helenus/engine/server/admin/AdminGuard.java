@@ -4,8 +4,12 @@ import io.helenus.engine.cluster.auth.Authorizer;
 import io.helenus.engine.cluster.auth.Permission;
 import io.helenus.engine.cluster.auth.Principal;
 import io.helenus.engine.cluster.auth.Resource;
+import io.helenus.engine.error.Callbacks;
+import io.helenus.engine.error.CqlException;
+import io.helenus.engine.error.ErrorCode;
 import io.helenus.engine.server.audit.AuditLog;
 import io.helenus.engine.server.audit.AuditType;
+import io.helenus.engine.server.authentication.AuthenticationOptions;
 import io.helenus.engine.server.authentication.Authenticator;
 import io.helenus.engine.server.authentication.Credentials;
 import io.helenus.engine.server.authentication.Login;
@@ -20,11 +24,14 @@ import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
 import java.util.Base64;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/// Applies TLS, authentication and authorization to every admin request, whatever its route; the package has the
-/// rules. It uses only the node's own copy of the roles, so it needs no other node. Any thread; never blocks.
+/// Applies TLS, authentication and authorization to every admin request, whatever its route, and to scrapes of the metrics
+/// port; the package has the rules.
+///
+/// It uses only the node's own copy of the roles, so it needs no other node. Any thread; never blocks.
 public final class AdminGuard {
     private static final String BASIC = "Basic ";
     private static final String BEARER = "Bearer";
@@ -59,17 +66,72 @@ public final class AdminGuard {
         return authenticator.isRequired();
     }
 
+    AuthenticationOptions authentication() {
+        return authenticator.options();
+    }
+
+    /// Called before any credentials are read or asked for.
+    ///
+    /// @throws AdminException if they would cross a public network in clear
+    void requireConfidential(Channel channel) {
+        String refusal = authenticator.cleartextRefusal(channel);
+        if (refusal != null) {
+            throw new AdminException(AdminException.Reason.FORBIDDEN, refusal);
+        }
+    }
+
     /// @param authorization the request's header of that name
-    /// @return fails with a `CqlException` if the credentials are wrong
+    /// @return fails with an [AdminException] if the credentials are wrong
     /// @throws AdminException if they are missing or malformed
     CompletionStage<Login> login(Channel channel, @Nullable String authorization) {
-        Credentials credentials =
-                authenticator.isEnabled() ? credentials(channel, authorization) : Credentials.NONE;
+        return verify(
+                channel,
+                authenticator.isEnabled() ? credentials(channel, authorization) : Credentials.NONE);
+    }
+
+    /// @return fails with an [AdminException] if the credentials are wrong
+    /// @throws AdminException if the node has no roles yet
+    CompletionStage<Login> verify(Channel channel, Credentials credentials) {
         if (authenticator.isRequired() && authorizer.roles().catalog().isEmpty()) {
             throw unauthenticated(
                     "the node has no roles yet, because it has not reached its cluster or set up the superuser; see its log");
         }
-        return authenticator.login(credentials, client(channel));
+        return authenticator
+                .login(credentials, client(channel))
+                .exceptionally(failure -> {
+                    throw refusal(Callbacks.unwrap(failure));
+                });
+    }
+
+    private static AdminException refusal(Throwable failure) {
+        return failure instanceof CqlException e && e.code() != ErrorCode.OVERLOADED
+                ? unauthenticated("authentication failed: " + e.getMessage())
+                : new AdminException(
+                        AdminException.Reason.UNAVAILABLE,
+                        "the login could not be checked: " + failure.getMessage());
+    }
+
+    /// Applies the rules of a `GET` to a scrape. Only a refusal is audited, because the login of each scrape already is.
+    ///
+    /// @return fails with an [AdminException] if the scrape is refused
+    public CompletionStage<Void> admitScrape(Channel channel, @Nullable String authorization) {
+        try {
+            requireConfidential(channel);
+            return login(channel, authorization)
+                    .thenAccept(login -> authorizeScrape(login, client(channel)));
+        } catch (AdminException e) {
+            return CompletableFuture.failedStage(e);
+        }
+    }
+
+    private void authorizeScrape(Login login, InetSocketAddress client) {
+        try {
+            authorize(login, "GET");
+        } catch (CqlException e) {
+            String reason = String.valueOf(e.getMessage());
+            audit(login, client, "GET /metrics", reason);
+            throw new AdminException(AdminException.Reason.FORBIDDEN, reason);
+        }
     }
 
     private Credentials credentials(Channel channel, @Nullable String authorization) {
@@ -95,9 +157,8 @@ public final class AdminGuard {
         return new Credentials(pair.substring(0, colon), pair.substring(colon + 1), chain);
     }
 
-    static boolean isBearer(@Nullable String authorization) {
-        return authorization != null
-                && authorization.regionMatches(true, 0, BEARER, 0, BEARER.length());
+    private static boolean isBearer(String authorization) {
+        return authorization.regionMatches(true, 0, BEARER, 0, BEARER.length());
     }
 
     /// Null unless the console signs in through an identity provider.
@@ -123,7 +184,7 @@ public final class AdminGuard {
         return new AdminException(AdminException.Reason.UNAUTHENTICATED, message);
     }
 
-    /// @throws io.helenus.engine.error.CqlException UNAUTHORIZED if the role may not make this request
+    /// @throws CqlException UNAUTHORIZED if the role may not make this request
     void authorize(Login login, String method) {
         login.checkAccess();
         boolean reads = method.equals("GET");
@@ -138,7 +199,7 @@ public final class AdminGuard {
         }
     }
 
-    /// @throws io.helenus.engine.error.CqlException UNAUTHORIZED if the route is restricted to superusers, and the role is none
+    /// @throws CqlException UNAUTHORIZED if the route is restricted to superusers, and the role is none
     void authorize(Login login, AdminRoute route) {
         if (route.isRestricted()
                 && (authenticator.isRequired() || authorizer.checksPermissions())

@@ -30,6 +30,7 @@ public final class AdminServer extends HttpServer {
             Map<String, Map<String, AdminRoute>> routes,
             WebApplication console,
             AdminGuard guard,
+            ConsoleLogins logins,
             Executor workers,
             AtomicInteger connections,
             MonotonicClock nanoTime,
@@ -71,6 +72,7 @@ public final class AdminServer extends HttpServer {
             Collection<AdminRoute> routes,
             WebApplication console,
             AdminGuard guard,
+            ConsoleSessions sessions,
             MonotonicClock nanoTime)
             throws IOException {
 
@@ -79,6 +81,7 @@ public final class AdminServer extends HttpServer {
                         byMethodAndPath(routes),
                         console,
                         guard,
+                        new ConsoleLogins(guard, sessions),
                         workers,
                         new AtomicInteger(),
                         nanoTime,

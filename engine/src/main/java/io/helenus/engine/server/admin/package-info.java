@@ -8,7 +8,7 @@
 /// | setting | effect |
 /// |---|---|
 /// | `client_encryption_options` | TLS as for CQL clients; loopback may stay plain unless `require_client_auth` is `true` |
-/// | `authenticator` | a request needs HTTP Basic credentials, a bearer token or a client certificate, or gets 401 |
+/// | `authenticator` | a request needs HTTP Basic credentials, a bearer token, a client certificate or a console session, or gets 401 |
 /// | `CassandraAuthorizer` | `GET` needs SELECT on ALL MBEANS and any other method EXECUTE, or the request gets 403 |
 /// | `AllowAllAuthorizer` with an authenticator | any role may `GET`; other methods need a superuser |
 ///

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
 /// The admin routes that list and stop the requests and connections of all nodes. They show a role what CQL would.
+/// If that is only its own, the member `own_only` of the response names the missing permission.
 public record ClientRoutes(ClientControl control, ClientPermissions permissions) {
     public List<AdminRoute> routes() {
         return List.of(
@@ -47,7 +48,13 @@ public record ClientRoutes(ClientControl control, ClientPermissions permissions)
     }
 
     private CompletionStage<Json> run(Kind kind, AdminRequest request) {
-        return control.run(operation(kind, request), null).thenApply(result -> json(kind, result));
+        ClientOperation allowed = operation(kind, request);
+        String limit = permissions.limit(kind, request.principal());
+        return control.run(allowed, null)
+                .thenApply(result -> {
+                    Json.Members json = json(kind, result);
+                    return limit == null ? json : json.put("own_only", limit);
+                });
     }
 
     private ClientOperation operation(Kind kind, AdminRequest request) {
@@ -73,7 +80,7 @@ public record ClientRoutes(ClientControl control, ClientPermissions permissions)
                 String.valueOf(e.getMessage()));
     }
 
-    private static Json json(Kind kind, ClientControl.Result result) {
+    private static Json.Members json(Kind kind, ClientControl.Result result) {
         Json.Members json =
                 switch (kind) {
                     case LIST_REQUESTS ->

@@ -9,6 +9,7 @@ import io.helenus.engine.cluster.auth.Principal;
 import io.helenus.engine.query.RequestHandler;
 import io.helenus.engine.server.admin.AdminException;
 import io.helenus.engine.server.admin.AdminRequest;
+import io.helenus.engine.server.admin.web.ConsolePath;
 import io.helenus.engine.server.admin.web.WebApplication;
 import io.helenus.engine.util.budget.Charge;
 import io.helenus.engine.util.budget.RequestBudget;
@@ -63,33 +64,35 @@ public final class WebConsole implements WebApplication {
 
     @Override
     public CompletionStage<Response> respond(Request request) throws IOException {
-        String name =
-                request.path().equals("/")
-                        ? "index.html"
-                        : request.path().substring(PREFIX.length());
-        boolean takesPost = name.equals("cql") || name.equals("split") || name.equals("complete");
-        String method = takesPost ? "POST" : "GET";
-        if (!request.method().equals(method)) {
+        ConsolePath path = ConsolePath.of(request.path());
+        if (path == null) {
+            throw new AdminException(
+                    AdminException.Reason.NO_PATH, "there is no path " + request.path());
+        }
+        if (!request.method().equals(path.method())) {
             throw new AdminException(
                     AdminException.Reason.NO_METHOD,
-                    "%s takes %s, not %s".formatted(request.path(), method, request.method()));
+                    "%s takes %s, not %s"
+                            .formatted(request.path(), path.method(), request.method()));
         }
-        if (request.path().startsWith(MANUAL_PREFIX)) {
-            return CompletableFuture.completedStage(
-                    manual.read(request.path().substring(MANUAL_PREFIX.length())));
-        }
-        return switch (name) {
-            case "cql" -> execute(request);
-            case "split" -> json(split(request));
-            case "complete" -> json(complete(request));
-            case "session" ->
+        return switch (path) {
+            case PAGE -> CompletableFuture.completedStage(ConsoleFiles.read("index.html"));
+            case FILE ->
+                    CompletableFuture.completedStage(
+                            ConsoleFiles.read(request.path().substring(PREFIX.length())));
+            case MANUAL ->
+                    CompletableFuture.completedStage(
+                            manual.read(request.path().substring(MANUAL_PREFIX.length())));
+            case CQL -> execute(request);
+            case SPLIT -> json(split(request));
+            case COMPLETE -> json(complete(request));
+            case SESSION ->
                     json(
                             Json.object()
                                     .put("role", Principal.nameOf(request.principal()))
                                     .put("has_manual", manual.exists()));
-            case "sign-in" ->
-                    json(request.signIn() == null ? Json.object() : request.signIn().json());
-            default -> CompletableFuture.completedStage(ConsoleFiles.read(name));
+            case SIGN_IN, LOGIN, LOGOUT, ACTIVITY ->
+                    throw new IllegalStateException("The admin server serves " + path);
         };
     }
 

@@ -2,14 +2,17 @@
 /// routes of [io.helenus.engine.server.admin] and run CQL. The node does no work for the console between requests.
 ///
 /// Admin threads call [io.helenus.engine.server.console.WebConsole] and the routes; CQL runs on the node's request threads.
-/// These paths need a login and no permission, and are not a public API:
+/// These paths are not a public API. [io.helenus.engine.server.admin.web.ConsolePath] says which need a login; none needs a permission:
 ///
 /// | method | path | body | response |
 /// |---|---|---|---|
 /// | GET | `/`, `/console/FILE` | | the page and its files |
 /// | GET | `/console/session` | | `role`, `has_manual` |
 /// | GET | `/console/manual/FILE` | | the manual's site, if it is installed or was built in the checkout |
-/// | GET | `/console/sign-in` | | with `oidc.client_id`: `issuer`, `client_id`, `scope` and the provider's endpoints. This path and the files then need no login |
+/// | GET | `/console/sign-in` | | `has_login`, `allows_anonymous`, `accepts_password`, `accepts_certificate`, `idle_timeout_millis`; with `oidc.client_id` also `issuer`, `client_id`, `scope` and the provider's endpoints |
+/// | POST | `/console/login` | `role` and `password`, or neither for a certificate | `token`, which later requests send as `Authorization: Session TOKEN` |
+/// | POST | `/console/activity` | | restarts the session's idle timeout |
+/// | POST | `/console/logout` | | ends the session |
 /// | POST | `/console/split` | `text` | `statements`, each with `text`, `start`, `end` and `is_storable` (short, and without a password) |
 /// | POST | `/console/complete` | `text` | the `words` that may follow, whether a `name` may, and the `quoted_words` that need quotes as names |
 /// | POST | `/console/cql` | `statement`, `keyspace`, `consistency`, `page_size`, `paging_state` | `columns`, `rows`, `paging_state`, `keyspace`, `warnings`, `micros`; or `error`, `code` and `advice` |

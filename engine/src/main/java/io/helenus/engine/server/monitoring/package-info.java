@@ -2,7 +2,7 @@
 /// with the TLS of the client ports. `tools/manual/operate/monitor.md` is the manual.
 ///
 /// If the node requires authentication, a client beyond loopback must pass
-/// [io.helenus.engine.server.admin.ScrapeGuard] to get `/metrics`, and the probes give it only their status.
+/// [io.helenus.engine.server.admin.AdminGuard] to get `/metrics`, and the probes give it only their status.
 ///
 /// | class | role |
 /// |---|---|

@@ -1,5 +1,5 @@
 // The admin port's routes, and the parts of their responses that the console reads.
-import { authorization, forget } from './sign-in.js';
+import { authorization, refused } from './login.js';
 
 /**
  * @typedef {object} RingNode
@@ -142,7 +142,7 @@ async function request(path, options) {
   } catch {
     throw new ApiError(0, `The node at ${location.host} did not respond.`);
   }
-  if (response.status === 401) forget();
+  if (response.status === 401) refused(body.error);
   if (!response.ok) {
     throw new ApiError(response.status, body.code ? `${body.code}: ${body.error}` : body.error, body);
   }

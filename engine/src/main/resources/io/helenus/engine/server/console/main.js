@@ -2,7 +2,7 @@
 import * as api from './api.js';
 import { h, update } from './dom.js';
 import { plural } from './format.js';
-import { signIn, signOutButton } from './sign-in.js';
+import { logIn, signOutButton } from './login.js';
 import { Traffic } from './traffic.js';
 import { badge, notice } from './widgets.js';
 import { activity } from './views/activity.js';
@@ -30,8 +30,19 @@ const REFRESH_MILLIS = 2000;
 /** @param {string} id */
 const byId = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
 
-await signIn(byId('view'), byId('problems'));
-byId('identity').after(signOutButton() ?? '');
+// Looked up once, because the end of a session removes them from the page while requests are under way.
+const [navigation, identity, problems, content] = [
+  byId('navigation'),
+  byId('identity'),
+  byId('problems'),
+  byId('view'),
+];
+
+const hasLogin = await logIn(content).catch((error) => {
+  update(problems, notice('bad', `${api.messageOf(error)} Reload the page to try again.`));
+  throw error;
+});
+if (hasLogin) identity.after(signOutButton());
 
 const traffic = new Traffic();
 const home = overview(traffic);
@@ -68,8 +79,9 @@ const hasStatus = (error, status) => error instanceof api.ApiError && error.stat
 /** @param {unknown} error */
 function describe(error) {
   const message = api.messageOf(error);
-  if (hasStatus(error, 401)) return `${message}. Reload the page to log in again.`;
-  if (hasStatus(error, 403)) return `${message}. The CQL editor works without this permission.`;
+  if (hasStatus(error, 403)) {
+    return `Your role may not see this view. ${message}. The CQL editor works without this permission.`;
+  }
   return hasStatus(error, 0) ? `${message} The data below may be out of date.` : message;
 }
 
@@ -82,14 +94,15 @@ function health() {
 
 function showStatus() {
   update(
-    byId('identity'),
+    identity,
     ring && h('strong', { title: ring.cluster }, ring.cluster),
     health(),
     h('span', { class: 'muted', title: 'Logged-in role' }, role ?? 'anonymous'),
   );
   const relevant = cqlEditor.element.isConnected ? [] : [...failures.values()];
+  content.hidden = hasStatus(failures.get('view'), 403); // its empty lists would claim that there is nothing
   update(
-    byId('problems'),
+    problems,
     [...new Set(relevant.map(describe))].map((text) => notice('bad', text)),
   );
 }
@@ -109,7 +122,7 @@ async function poll(name, task, millis, signal) {
       failures.set(name, error);
     }
     showStatus();
-    // Repeating a refused request would only prompt for the password again, or fill the audit log.
+    // Repeating a refused request would only fill the audit log.
     if (hasStatus(failures.get(name), 401) || hasStatus(failures.get(name), 403)) return;
     await new Promise((resolve) => setTimeout(resolve, millis));
   }
@@ -120,11 +133,11 @@ function navigate() {
   const [name = '', ...parameters] = location.hash.slice(1).split('/');
   const view = views.get(name) ?? /** @type {View} */ (home);
   update(
-    byId('navigation'),
+    navigation,
     [...views].map(([id, each]) => h('a', { href: `#${id}`, 'aria-current': each === view && 'page' }, each.title)),
   );
   document.title = `${view.title} · Helenus`;
-  byId('view').replaceChildren(view.element);
+  content.replaceChildren(view.element);
   shown.abort();
   shown = new AbortController();
   failures.delete('view');
@@ -152,7 +165,7 @@ void poll('traffic', refreshTraffic, REFRESH_MILLIS);
 const session = await api.session();
 role = session.role;
 if (session.has_manual) {
-  byId('identity').after(h('a', { href: 'console/manual/index.html', target: '_blank' }, 'Manual'));
+  identity.after(h('a', { href: 'console/manual/index.html', target: '_blank' }, 'Manual'));
 }
-cqlEditor.loadHistory(role);
+cqlEditor.loadHistory(role, hasLogin);
 showStatus();

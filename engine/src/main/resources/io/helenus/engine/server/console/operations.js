@@ -91,10 +91,10 @@ export const largestPartitions = () => get('v1/partitions/largest');
 /** @param {Record<string, string>} parameters @returns {Promise<Partial & {statements: StatementCost[]}>} */
 export const statements = (parameters) => get(`v1/statements/top?${query(parameters)}`);
 
-/** @returns {Promise<Partial & {requests: RunningRequest[]}>} */
+/** @returns {Promise<Partial & {requests: RunningRequest[], own_only?: string}>} */
 export const requests = () => get('v1/requests');
 
-/** @returns {Promise<Partial & {connections: Connection[]}>} */
+/** @returns {Promise<Partial & {connections: Connection[], own_only?: string}>} */
 export const connections = () => get('v1/connections');
 
 /**

@@ -35,7 +35,7 @@ final class ConsoleRolesTest {
                             "GRANT SELECT ON ks.t TO app")
                     .forEach(node.session()::execute);
             ConsoleClient stranger = ConsoleClient.of(node).with("Host", "db.example");
-            assertThat(stranger.get("/").status()).isEqualTo(401);
+            assertThat(stranger.get("/console/session").status()).isEqualTo(401);
             assertThat(stranger.cql("SELECT * FROM ks.t").status()).isEqualTo(401);
             work(stranger.as("app", PASSWORD));
         }

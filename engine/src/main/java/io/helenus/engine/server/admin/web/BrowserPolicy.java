@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// Stops other sites that are open in an operator's browser from using the admin port. The browser would add the
-/// operator's credentials to their requests, so a login alone is no protection.
+/// operator's client certificate to their requests, so a login alone is no protection.
 ///
 /// | attack | defence |
 /// |---|---|
@@ -94,7 +94,6 @@ public final class BrowserPolicy {
                         ? MANUAL_POLICY
                         : CONTENT_SECURITY_POLICY + (tokenOrigin == null ? "" : " " + tokenOrigin);
         response.set(HttpHeaderNames.CONTENT_SECURITY_POLICY, policy)
-                .set(HttpHeaderNames.CACHE_CONTROL, HttpHeaderValues.NO_STORE)
                 .set("referrer-policy", "same-origin")
                 .set("cross-origin-opener-policy", "same-origin")
                 .set("cross-origin-resource-policy", "same-origin");

@@ -1,7 +1,6 @@
 package io.helenus.engine.server.admin.web;
 
 import io.helenus.engine.cluster.auth.Principal;
-import io.helenus.engine.server.oidc.SignIn;
 import io.helenus.engine.util.budget.RequestBudget;
 import io.helenus.engine.util.json.Json;
 import java.io.IOException;
@@ -11,22 +10,20 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// Serves `/` and the paths under `/console/`. The admin server has checked the request's origin and its login, but no
-/// permission, and neither logs nor audits it: the body may contain a password.
+/// Serves `/` and the paths under `/console/`. The admin server has checked the request's origin, and its login if the
+/// [ConsolePath] needs one, but no permission. It neither logs nor audits it: the body may contain a password.
 public interface WebApplication {
     String PREFIX = "/console/";
     String MANUAL_PREFIX = PREFIX + "manual/";
 
     /// @param path not decoded, without the query
     /// @param principal null for an anonymous client
-    /// @param signIn null unless the console signs in through an identity provider
     /// @param isClosed whether the client has closed the connection
     record Request(
             String method,
             String path,
             String body,
             @Nullable Principal principal,
-            @Nullable SignIn signIn,
             InetSocketAddress client,
             BooleanSupplier isClosed) {}
 
@@ -42,14 +39,6 @@ public interface WebApplication {
 
     static boolean serves(String path) {
         return path.equals("/") || path.startsWith(PREFIX);
-    }
-
-    /// Whether a browser gets the path before its user can sign in through an identity provider: the page, its files, whose
-    /// names have an extension, and the description of the provider. None of them contains data of the cluster.
-    static boolean isNeededForSignIn(String path) {
-        return path.equals("/")
-                || path.equals(PREFIX + "sign-in")
-                || (path.startsWith(PREFIX) && path.contains("."));
     }
 
     /// Runs on an admin thread, which may do I/O but must not wait for long.

@@ -13,8 +13,12 @@ const ROWS_MAX = 200;
 const action = (label, kind, target, question) =>
   h('button', { 'data-kind': kind, 'data-target': target, 'data-question': question }, label);
 
-/** @param {operations.RunningRequest[]} requests */
-const requestList = (requests) =>
+/** @param {string | undefined} denial @param {string} what */
+const ownOnly = (denial, what) =>
+  denial && notice('warn', `Your role may not see the ${what} of other roles. ${denial}.`);
+
+/** @param {{requests: operations.RunningRequest[], own_only?: string}} response */
+const requestList = ({ requests, own_only }) =>
   table(
     requests.toSorted((a, b) => b.running_micros - a.running_micros).slice(0, ROWS_MAX),
     [
@@ -25,11 +29,12 @@ const requestList = (requests) =>
       { title: 'Coordinator', cell: ({ node }) => node },
       { title: '', cell: ({ id, statement }) => action('Cancel', 'id', id, `Cancel this request? ${statement}`) },
     ],
-    'No request is running.',
+    own_only ? 'Your role has no running request.' : 'No request is running.',
   );
 
-/** One row for each role, address and driver, the busiest first. @param {operations.Connection[]} connections */
-function connectionList(connections) {
+/** One row for each role, address and driver, the busiest first.
+ * @param {{connections: operations.Connection[], own_only?: string}} response */
+function connectionList({ connections, own_only }) {
   const groups = new Map(
     connections.map(({ role, address, driver }) => [
       JSON.stringify([role, address, driver]),
@@ -60,7 +65,7 @@ function connectionList(connections) {
         ],
       },
     ],
-    'No client is connected.',
+    own_only ? 'Your role has no connection.' : 'No client is connected.',
   );
 }
 
@@ -109,8 +114,18 @@ export function clients() {
       update(
         lists,
         h('div', {}, unreachable(running)),
-        card('Running requests', `${count(running.requests.length)} running`, requestList(running.requests)),
-        card('Connections', `${count(connected.connections.length)} open`, connectionList(connected.connections)),
+        card(
+          'Running requests',
+          !running.own_only && `${count(running.requests.length)} running`,
+          ownOnly(running.own_only, 'requests'),
+          requestList(running),
+        ),
+        card(
+          'Connections',
+          !connected.own_only && `${count(connected.connections.length)} open`,
+          ownOnly(connected.own_only, 'connections'),
+          connectionList(connected),
+        ),
       );
     },
   };

@@ -1,6 +1,8 @@
 // The statements that a role has run in this browser, newest first. The editor leaves out those with passwords.
+// With a login they are in session storage, and session.js removes them; otherwise they are in local storage.
 import { h } from '../dom.js';
 import { highlight, withoutLiterals } from '../highlight.js';
+import { keyOf } from '../session.js';
 import { card, empty } from '../widgets.js';
 
 const ENTRIES_MAX = 100;
@@ -19,8 +21,10 @@ export class StatementHistory {
 
   /** @type {string[]} */
   #entries = [];
-  /** The key in local storage; empty until the role is known. */
+  /** Empty until the role is known. */
   #key = '';
+  /** A function, because the access throws if the storage is disabled. */
+  #storage = () => sessionStorage;
   #append;
 
   /** @param {(statement: string) => void} append adds a statement to the editor */
@@ -31,9 +35,10 @@ export class StatementHistory {
     addEventListener('storage', () => this.#read()); // another tab has changed it
   }
 
-  /** @param {string | null} role */
-  load(role) {
-    this.#key = `history ${location.pathname} ${role ?? ''}`;
+  /** @param {string | null} role @param {boolean} hasLogin */
+  load(role, hasLogin) {
+    this.#key = hasLogin ? keyOf(`history ${role ?? ''}`) : `history ${location.pathname} `;
+    this.#storage = () => (hasLogin ? sessionStorage : localStorage);
     this.#read();
   }
 
@@ -46,7 +51,7 @@ export class StatementHistory {
 
   #read() {
     try {
-      this.#entries = JSON.parse(localStorage.getItem(this.#key) ?? '[]').map(String);
+      this.#entries = JSON.parse(this.#storage().getItem(this.#key) ?? '[]').map(String);
     } catch {
       // The storage is disabled or corrupt.
     }
@@ -57,7 +62,7 @@ export class StatementHistory {
   #save(entries) {
     this.#entries = entries;
     try {
-      if (this.#key) localStorage.setItem(this.#key, JSON.stringify(entries));
+      if (this.#key) this.#storage().setItem(this.#key, JSON.stringify(entries));
     } catch {
       // The storage is disabled or full, so the history ends with the page.
     }
