@@ -29,9 +29,9 @@ def example(language: str) -> str:
     return MANUAL.split(f"```{language}")[1].split("```")[0]
 
 
-def get(path: str, *options: str, scheme: str = "http") -> tuple[str, str]:
+def get(path: str, *options: str, scheme: str = "http", port: int = 9180) -> tuple[str, str]:
     """The status and the body."""
-    url = f"{scheme}://{NODE}:9180{path}"
+    url = f"{scheme}://{NODE}:{port}{path}"
     output = run("curl", "-s", "--noproxy", "*", "-w", "%{http_code}", *options, url)
     return output[-3:], output[:-3]
 
@@ -75,7 +75,8 @@ def main() -> None:
     run("sh", "-ec", f"ip link set lo up; ip address add {NODE}/32 dev lo")
     with workspace() as (work, cleanup):
         node = Server(cleanup, work, NODE)
-        check_start(node.spawn(f"--set=metrics_address={NODE}", HELENUS_SUPERUSER_PASSWORD=SUPERUSER))
+        settings = f"--set=metrics_address={NODE}", "--set=dynamodb_port=8000"
+        check_start(node.spawn(*settings, HELENUS_SUPERUSER_PASSWORD=SUPERUSER))
         (work / "ca.pem").symlink_to(node.data / "ca.pem")
         os.environ.update(HELENUS_USERNAME="cassandra", HELENUS_PASSWORD=SUPERUSER)
         other = f"CREATE ROLE app WITH LOGIN = true AND PASSWORD = '{SCRAPER}';"

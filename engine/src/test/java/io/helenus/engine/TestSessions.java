@@ -12,6 +12,11 @@ public final class TestSessions {
         return new EmbeddedSession(node.requests(), new ClientState("test"), () -> false);
     }
 
+    /// With all permissions.
+    public static EmbeddedSession superuser(Node node) {
+        return new EmbeddedSession(node.requests(), ClientState.internal("test"), () -> false);
+    }
+
     /// The node's handler, which charges the calling thread's account instead of opening one.
     public static RequestHandler withoutAccounts(Helenus node) {
         return ((ChargedRequests) node.requests()).handler();

@@ -32,6 +32,7 @@ import io.helenus.engine.util.budget.RequestAccount;
 import io.helenus.engine.util.statements.StatementExecution;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RestartException;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -193,6 +194,11 @@ public final class DynamoApi implements AutoCloseable {
     /// Whether this node reaches too few others to serve writes. Does not block.
     public boolean isCutOff() {
         return QuorumHealth.isCutOff(backend);
+    }
+
+    /// The values of `X-Amz-Target` that it serves.
+    public List<String> targets() {
+        return operations.targets();
     }
 
     Backend backend() {

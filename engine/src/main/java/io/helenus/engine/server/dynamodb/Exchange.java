@@ -167,7 +167,15 @@ final class Exchange extends RequestHandle implements Operation.EventLoop {
         if (reason == null && api.isCutOff()) {
             reason = "the node cannot reach a quorum of the replicas";
         }
-        String text = reason == null ? "healthy: " + host() + ' ' : "unhealthy: " + reason;
+        boolean isTrusted =
+                !server.security.requiresLogin()
+                        || ((InetSocketAddress) channel.remoteAddress())
+                                .getAddress()
+                                .isLoopbackAddress();
+        String text =
+                reason == null
+                        ? "healthy: " + host() + ' '
+                        : isTrusted ? "unhealthy: " + reason : "unhealthy";
         ByteWriter bytes = new ByteWriter().writeBytes(text.getBytes(UTF_8));
         return new Response(reason == null ? 200 : 503, bytes, null);
     }

@@ -34,6 +34,11 @@ public final class Operations {
         return targets.get(target);
     }
 
+    /// The values of `X-Amz-Target` that have an operation.
+    public List<String> targets() {
+        return List.copyOf(targets.keySet());
+    }
+
     /// Registers what stops a package's background work. Requests may still arrive afterwards.
     public void onClose(Runnable closer) {
         closers.add(closer);
