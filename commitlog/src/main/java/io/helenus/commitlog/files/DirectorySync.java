@@ -9,6 +9,7 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileAttribute;
 
 /// Makes the names in a directory durable. Java cannot open a directory on Windows, where this is left to the file
 /// system's journal. Thread-safe.
@@ -28,14 +29,15 @@ public final class DirectorySync {
     /// a new directory with all the synced files in it.
     ///
     /// An empty directory is synced as well: its creator may have failed, or may not have reached its sync yet.
-    public static void createDirectories(Path directory) throws IOException {
+    public static void createDirectories(Path directory, FileAttribute<?>... attributes)
+            throws IOException {
         Path parent = directory.toAbsolutePath().getParent();
         if (parent == null) {
             return;
         }
         if (!Files.isDirectory(directory)) {
-            createDirectories(parent);
-            create(directory);
+            createDirectories(parent, attributes);
+            create(directory, attributes);
         } else if (!isEmpty(directory) || !Files.isWritable(parent)) {
             return; // a mount point's parent may be on a read-only file system, which has no fsync
         }
@@ -46,9 +48,9 @@ public final class DirectorySync {
         }
     }
 
-    private static void create(Path directory) throws IOException {
+    private static void create(Path directory, FileAttribute<?>... attributes) throws IOException {
         try {
-            Files.createDirectory(directory);
+            Files.createDirectory(directory, attributes);
         } catch (FileAlreadyExistsException e) {
             if (!Files.isDirectory(directory)) {
                 throw e;

@@ -18,7 +18,7 @@ public final class NioLogFiles implements LogFiles {
     @Override
     public LogFile openForWrite(Path path) throws IOException {
         return new NioLogFile(
-                FileChannel.open(
+                PrivateFiles.open(
                         path,
                         StandardOpenOption.CREATE,
                         StandardOpenOption.READ,
@@ -74,7 +74,7 @@ public final class NioLogFiles implements LogFiles {
 
     @Override
     public void createDirectories(Path directory) throws IOException {
-        DirectorySync.createDirectories(directory);
+        PrivateFiles.createDirectories(directory);
     }
 
     @Override

@@ -1,6 +1,6 @@
 package io.helenus.engine.node;
 
-import io.helenus.commitlog.files.DirectorySync;
+import io.helenus.commitlog.files.PrivateFiles;
 import io.helenus.engine.node.options.NodeOptions;
 import io.helenus.engine.storage.metadatalog.MetadataLog;
 import io.helenus.engine.util.FileLocks;
@@ -10,10 +10,24 @@ import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// The directory that is one node's alone: a lock on a file in it keeps a second process, or a second
 /// node of this one, out of it.
 final class DataDirectory implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(DataDirectory.class);
+
+    /// What a node keeps in its data, commit log and hints directories. An operator may have put other things there.
+    private static final Pattern OWN_NAMES =
+            Pattern.compile(
+                    "(data|metadata|commitlog|hints|logs|audit|archive|cold|failover|restore_downloads|lock"
+                            + "|compaction_(attempts|history)|job_attempts|location_markers|backup-hashes"
+                            + "|(admin-)?address|init-scripts-pending|superuser-password|cluster-secret)"
+                            + "(\\.(tmp|pending))?|commitlog-\\d+\\..+|[0-9a-f-]{36}-\\d+\\..+");
+
     private final FileChannel channel;
     private final FileLock lock;
 
@@ -55,11 +69,13 @@ final class DataDirectory implements AutoCloseable {
         return existing.toRealPath().resolve(existing.relativize(absolute)).normalize();
     }
 
+    /// Creates and locks the directory, and makes the node's files in it private.
+    ///
     /// @throws DataDirectoryInUseException if another node has it
     static DataDirectory open(Path path) throws IOException {
-        DirectorySync.createDirectories(path);
+        PrivateFiles.createDirectories(path);
         FileChannel channel =
-                FileChannel.open(
+                PrivateFiles.open(
                         path.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         FileLock lock = null;
         try {
@@ -71,6 +87,13 @@ final class DataDirectory implements AutoCloseable {
         }
         if (lock == null) {
             throw new DataDirectoryInUseException(path);
+        }
+        List<Path> open = PrivateFiles.tighten(path, OWN_NAMES, "ca.pem", "lost+found");
+        if (!open.isEmpty()) {
+            LOG.warn(
+                    "Cannot make {} files private, such as {}: other accounts can read them. Make this node's user their owner",
+                    open.size(),
+                    open.getFirst());
         }
         return new DataDirectory(channel, lock);
     }

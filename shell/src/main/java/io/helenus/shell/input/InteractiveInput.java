@@ -13,6 +13,7 @@ import io.helenus.shell.text.TextFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -94,19 +95,35 @@ public final class InteractiveInput implements Conversation, DataLines {
                         .build();
     }
 
-    /// The folder of the history file, made if it is missing; null and a warning if that fails.
+    /// Creates the history file if it is missing, and makes it private to its owner.
+    ///
+    /// @return null, after a warning, if its folder cannot be created
     public static @Nullable Path prepareHistory(Path file, Output output) {
         Path folder = file.toAbsolutePath().getParent();
         try {
             if (folder != null) {
                 Files.createDirectories(folder);
             }
+            makePrivate(file);
             return file;
         } catch (IOException e) {
             output.notice(
                     "Warning: Cannot create directory at `%s`. Command history will not be saved."
                             .formatted(folder));
             return null;
+        }
+    }
+
+    private static void makePrivate(Path file) {
+        var ownerOnly = PosixFilePermissions.fromString("rw-------");
+        try {
+            if (Files.isRegularFile(file)) { // not /dev/null
+                Files.setPosixFilePermissions(file, ownerOnly);
+            } else {
+                Files.createFile(file, PosixFilePermissions.asFileAttribute(ownerOnly));
+            }
+        } catch (IOException | UnsupportedOperationException _) {
+            // The file system has no modes, or saving the history reports the problem.
         }
     }
 

@@ -10,6 +10,8 @@ import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileAttribute;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// SSTables on a file system, through `FileChannel`. Stateless.
@@ -22,9 +24,13 @@ public final class ChannelFiles implements SSTableFiles {
 
     @Override
     public BlockFile create(Path path) throws IOException {
-        FileChannel channel =
-                FileChannel.open(path, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
-        return new ChannelFile(path, channel, false);
+        return create(path, new FileAttribute<?>[0]);
+    }
+
+    /// @param attributes of the new file, such as its mode
+    public BlockFile create(Path path, FileAttribute<?>[] attributes) throws IOException {
+        var options = Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+        return new ChannelFile(path, FileChannel.open(path, options, attributes), false);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.helenus.engine.backup.location;
 
+import io.helenus.commitlog.files.PrivateFiles;
 import io.helenus.engine.storage.objectstore.GuardedStore;
 import io.helenus.engine.storage.objectstore.LocationMarker;
 import io.helenus.engine.storage.objectstore.MountPoints;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.UUID;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,6 +26,11 @@ public final class LocationGuard implements GuardedStore.Guard {
         boolean hasStoredObjects() throws IOException;
     }
 
+    /// The location's own directory may be shared with other programs, and keeps its mode.
+    private static final Pattern OWN_FOLDERS =
+            Pattern.compile(
+                    "archive|backups|damaged|manifests|references|sstables|sweeps|\\.uploads");
+
     private final LocationMarker marker;
     private final ObjectStore unguarded;
     private final LocationRecord record;
@@ -31,6 +38,7 @@ public final class LocationGuard implements GuardedStore.Guard {
     private final MountPoints mounts;
     private final Supplier<UUID> ids;
     private volatile @Nullable String expected;
+    private volatile boolean isTightened;
 
     /// Does no I/O.
     public LocationGuard(
@@ -83,6 +91,10 @@ public final class LocationGuard implements GuardedStore.Guard {
     public void require() throws IOException {
         String id = expected;
         var _ = marker.require(id == null ? establish() : id);
+        if (!isTightened) { // here, because a start must not depend on the store
+            var _ = PrivateFiles.tightenEntries(marker.location().path(), OWN_FOLDERS);
+            isTightened = true;
+        }
     }
 
     private synchronized String establish() throws IOException {

@@ -75,7 +75,7 @@ public record NodeFiles(
 
     public static NodeFiles nio() {
         return new NodeFiles(
-                new DescriptorCache(new NioStorageFiles(), DescriptorCache::limitOfProcess),
+                new DescriptorCache(NioStorageFiles.ownerOnly(), DescriptorCache::limitOfProcess),
                 new NioLogFiles(),
                 NioMetadataFiles::new);
     }

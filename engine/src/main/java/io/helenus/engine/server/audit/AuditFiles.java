@@ -1,21 +1,18 @@
 package io.helenus.engine.server.audit;
 
-import io.helenus.commitlog.files.DirectorySync;
+import io.helenus.commitlog.files.PrivateFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +31,8 @@ final class AuditFiles implements AutoCloseable {
     private static final int FILES_MIN = 8;
 
     private static final Pattern ROLLED = Pattern.compile("audit-\\d{8}T\\d{6}\\.\\d{3}Z\\.jsonl");
+    private static final Pattern OWN_NAMES =
+            Pattern.compile(String.join("|", CURRENT, SIZED_BY_VOLUME, ROLLED.pattern()));
     private static final DateTimeFormatter ROLLED_TIME =
             DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss.SSS'Z'", Locale.ROOT)
                     .withZone(ZoneOffset.UTC);
@@ -51,9 +50,10 @@ final class AuditFiles implements AutoCloseable {
         this.directory = directory;
         current = directory.resolve(CURRENT);
         if (!isFromEarlierRelease(directory) && !Files.exists(directory.resolve(SIZED_BY_VOLUME))) {
-            DirectorySync.createDirectories(directory);
-            Files.createFile(directory.resolve(SIZED_BY_VOLUME));
+            PrivateFiles.createDirectories(directory);
+            Files.createFile(directory.resolve(SIZED_BY_VOLUME), PrivateFiles.fileMode(directory));
         }
+        var _ = PrivateFiles.tighten(directory, OWN_NAMES);
         var _ = channel();
     }
 
@@ -115,31 +115,19 @@ final class AuditFiles implements AutoCloseable {
     private FileChannel channel() throws IOException {
         FileChannel file = channel;
         if (file == null) {
-            DirectorySync.createDirectories(directory);
+            PrivateFiles.createDirectories(directory);
             file =
-                    FileChannel.open(
+                    PrivateFiles.open(
                             current,
-                            Set.of(
-                                    StandardOpenOption.CREATE,
-                                    StandardOpenOption.READ,
-                                    StandardOpenOption.WRITE),
-                            notForOthers());
+                            StandardOpenOption.CREATE,
+                            StandardOpenOption.READ,
+                            StandardOpenOption.WRITE);
             channel = file;
             size = file.size();
             lastWriteMillis = Files.getLastModifiedTime(current).toMillis();
             endTornLine(file);
         }
         return file;
-    }
-
-    /// Statements contain the users' data.
-    private FileAttribute<?>[] notForOthers() {
-        return directory.getFileSystem().supportedFileAttributeViews().contains("posix")
-                ? new FileAttribute<?>[] {
-                    PosixFilePermissions.asFileAttribute(
-                            PosixFilePermissions.fromString("rw-r-----"))
-                }
-                : new FileAttribute<?>[0];
     }
 
     /// A crash may have cut the last line; the next record must not become part of it.

@@ -1,6 +1,7 @@
 package io.helenus.engine.server.authentication;
 
 import io.helenus.commitlog.files.DirectorySync;
+import io.helenus.commitlog.files.PrivateFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -9,10 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// The file with the generated superuser password. The password is durable under a pending name before its hash is
@@ -59,10 +57,8 @@ final class PasswordFile {
         }
         Files.deleteIfExists(pending);
         try (FileChannel file =
-                FileChannel.open(
-                        pending,
-                        Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
-                        ownerOnly())) {
+                PrivateFiles.open(
+                        pending, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
             ByteBuffer bytes = StandardCharsets.US_ASCII.encode(password + "\n");
             while (bytes.hasRemaining()) {
                 var _ = file.write(bytes);
@@ -86,18 +82,5 @@ final class PasswordFile {
 
     void syncDirectory() throws IOException {
         DirectorySync.sync(directory);
-    }
-
-    private FileAttribute<?>[] ownerOnly() {
-        return isPosix()
-                ? new FileAttribute<?>[] {
-                    PosixFilePermissions.asFileAttribute(
-                            PosixFilePermissions.fromString("rw-------"))
-                }
-                : new FileAttribute<?>[0];
-    }
-
-    private boolean isPosix() {
-        return directory.getFileSystem().supportedFileAttributeViews().contains("posix");
     }
 }

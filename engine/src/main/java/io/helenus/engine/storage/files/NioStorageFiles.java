@@ -2,6 +2,7 @@ package io.helenus.engine.storage.files;
 
 import io.helenus.commitlog.files.DirectorySync;
 import io.helenus.commitlog.files.NioLogFiles;
+import io.helenus.commitlog.files.PrivateFiles;
 import io.helenus.commitlog.files.UnsyncedRange;
 import io.helenus.sstable.file.BlockFile;
 import io.helenus.sstable.file.ChannelFiles;
@@ -20,10 +21,27 @@ import java.util.stream.Stream;
 /// Implements the storage file system with `java.nio.file`, on the file system of each path. Stateless.
 public final class NioStorageFiles implements StorageFiles {
     private final ChannelFiles channels = new ChannelFiles();
+    private final boolean isPrivate;
+
+    /// For files that a user asks for, whose modes follow the umask.
+    public NioStorageFiles() {
+        this(false);
+    }
+
+    private NioStorageFiles(boolean isPrivate) {
+        this.isPrivate = isPrivate;
+    }
+
+    /// For the files of a node, which are private to their owner.
+    public static NioStorageFiles ownerOnly() {
+        return new NioStorageFiles(true);
+    }
 
     @Override
     public BlockFile create(Path path) throws IOException {
-        return channels.create(path);
+        return isPrivate
+                ? channels.create(path, PrivateFiles.fileMode(path))
+                : channels.create(path);
     }
 
     @Override
@@ -126,7 +144,11 @@ public final class NioStorageFiles implements StorageFiles {
 
     @Override
     public void createDirectories(Path directory) throws IOException {
-        DirectorySync.createDirectories(directory);
+        if (isPrivate) {
+            PrivateFiles.createDirectories(directory);
+        } else {
+            DirectorySync.createDirectories(directory);
+        }
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.helenus.engine.storage.metadatalog;
 
+import io.helenus.commitlog.files.PrivateFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.AsynchronousFileChannel;
@@ -34,7 +35,8 @@ final class NioMetadataFile implements MetadataFiles.MetadataFile {
         return AsynchronousFileChannel.open(
                 path,
                 Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE),
-                isUnix ? new CallingThread() : null);
+                isUnix ? new CallingThread() : null,
+                PrivateFiles.fileMode(path));
     }
 
     Path path() {

@@ -1,6 +1,7 @@
 package io.helenus.engine.storage.metadatalog;
 
 import io.helenus.commitlog.files.DirectorySync;
+import io.helenus.commitlog.files.PrivateFiles;
 import io.helenus.engine.storage.files.FileStatus;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -18,7 +19,7 @@ public final class NioMetadataFiles implements MetadataFiles {
 
     /// Creates the directory if it is not there.
     public NioMetadataFiles(Path directory) throws IOException {
-        DirectorySync.createDirectories(directory);
+        PrivateFiles.createDirectories(directory);
         this.directory = directory;
     }
 

@@ -6,6 +6,7 @@ import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import io.helenus.commitlog.files.DirectorySync;
+import io.helenus.commitlog.files.PrivateFiles;
 import io.helenus.engine.util.IoSupplier;
 import java.io.ByteArrayInputStream;
 import java.io.EOFException;
@@ -101,7 +102,7 @@ public final class DirectoryStore implements ObjectStore {
     private FileChannel create(Path upload) throws IOException {
         Path uploads = root.resolve(UPLOADS);
         createFolder(uploads);
-        FileChannel file = FileChannel.open(upload, CREATE_NEW, WRITE);
+        FileChannel file = PrivateFiles.open(upload, CREATE_NEW, WRITE);
         if (!swept) {
             swept = true;
             // The new file tells the time of the file server.
@@ -125,7 +126,7 @@ public final class DirectoryStore implements ObjectStore {
         }
         createFolder(parent);
         try {
-            Files.createDirectory(folder);
+            Files.createDirectory(folder, PrivateFiles.directoryMode(folder));
         } catch (FileAlreadyExistsException e) {
             if (Files.isRegularFile(folder)) {
                 throw e;

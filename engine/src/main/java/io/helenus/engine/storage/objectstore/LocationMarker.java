@@ -4,6 +4,7 @@ import static java.nio.file.StandardOpenOption.CREATE_NEW;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import io.helenus.commitlog.files.DirectorySync;
+import io.helenus.commitlog.files.PrivateFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -50,7 +51,7 @@ public record LocationMarker(StoreLocation.Directory location) {
     public String create(String id) throws ObjectStoreException {
         Path temporary = path().resolveSibling(NAME + "-" + id);
         try {
-            DirectorySync.createDirectories(location.path());
+            PrivateFiles.createDirectories(location.path());
             try (FileChannel file = FileChannel.open(temporary, CREATE_NEW, WRITE)) {
                 var _ = file.write(ByteBuffer.wrap((id + "\n").getBytes(StandardCharsets.UTF_8)));
                 file.force(true);

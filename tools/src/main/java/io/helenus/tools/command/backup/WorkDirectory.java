@@ -1,12 +1,12 @@
 package io.helenus.tools.command.backup;
 
+import io.helenus.commitlog.files.PrivateFiles;
 import io.helenus.engine.backup.BackupException;
 import io.helenus.tools.lib.load.WorkFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.UUID;
 
 /// The journal and the temporary SSTables of a restore. Its name is the same for each run of one backup into one
@@ -16,9 +16,7 @@ record WorkDirectory(Path path) {
     /// Creates it, readable only by its owner, or removes the SSTables that an interrupted run has left.
     static WorkDirectory open(Path parent, UUID backupId, UUID cluster) throws IOException {
         WorkDirectory directory = of(Files.createDirectories(parent), backupId, cluster);
-        Files.createDirectories(
-                directory.path(),
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        PrivateFiles.createDirectories(directory.path());
         directory.requireOwned(parent);
         WorkFiles.deleteContents(Files.createDirectories(directory.sstables()));
         return directory;

@@ -1,5 +1,6 @@
 package io.helenus.tools.command.cluster;
 
+import io.helenus.commitlog.files.PrivateFiles;
 import io.helenus.engine.node.failover.FailoverDirectory;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -189,7 +190,7 @@ final class NodeStarter {
 
     private LocalNode launch(ClusterFile file, LocalNode node) throws IOException {
         Path home = processes.directoryOf(node);
-        Path _ = Files.createDirectories(home.resolve("logs"));
+        PrivateFiles.createDirectories(home.resolve("logs"));
         List<String> command =
                 new ArrayList<>(
                         List.of(

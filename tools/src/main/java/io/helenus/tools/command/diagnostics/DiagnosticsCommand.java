@@ -1,5 +1,6 @@
 package io.helenus.tools.command.diagnostics;
 
+import io.helenus.commitlog.files.PrivateFiles;
 import io.helenus.shell.format.ControlCharacters;
 import io.helenus.shell.text.TextFiles;
 import io.helenus.tools.lib.admin.AdminClient;
@@ -11,6 +12,7 @@ import io.helenus.tools.lib.cli.UsageException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintWriter;
+import java.nio.channels.Channels;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -83,7 +85,10 @@ public final class DiagnosticsCommand {
 
     private void write(AdminClient contact, PrintWriter out) throws AdminFailure, IOException {
         DiagnosticsArchive archive = DiagnosticsArchive.of(contact);
-        OutputStream file = Files.newOutputStream(output, StandardOpenOption.CREATE_NEW);
+        OutputStream file =
+                Channels.newOutputStream(
+                        PrivateFiles.open(
+                                output, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE));
         int collected;
         try (file) {
             collected = archive.write(file, out);

@@ -1,5 +1,6 @@
 package io.helenus.tools.command.security;
 
+import io.helenus.commitlog.files.PrivateFiles;
 import io.helenus.engine.storage.encryption.EncryptedStorageFiles;
 import io.helenus.engine.storage.encryption.KeySource;
 import io.helenus.engine.storage.encryption.MasterKey;
@@ -21,7 +22,6 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.List;
@@ -96,11 +96,7 @@ public final class EncryptionCommand implements Command {
         NioStorageFiles files = new NioStorageFiles();
         files.createDirectories(directory);
         try (FileChannel channel =
-                FileChannel.open(
-                        file,
-                        Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
-                        PosixFilePermissions.asFileAttribute(
-                                PosixFilePermissions.fromString("rw-------")))) {
+                PrivateFiles.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
             while (text.hasRemaining()) {
                 channel.write(text);
             }

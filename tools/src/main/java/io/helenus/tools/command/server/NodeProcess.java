@@ -1,17 +1,16 @@
 package io.helenus.tools.command.server;
 
-import io.helenus.engine.node.access.NetworkAccess;
 import ch.qos.logback.classic.LoggerContext;
 import io.helenus.engine.Helenus;
 import io.helenus.engine.config.Machine;
 import io.helenus.engine.config.SettingNote;
 import io.helenus.engine.config.Settings;
+import io.helenus.engine.node.access.NetworkAccess;
 import io.helenus.engine.schema.SchemaNames;
 import io.helenus.sstable.codec.ZstdLibrary;
 import io.helenus.tools.lib.cli.Command;
 import io.helenus.tools.lib.cli.Context;
 import io.helenus.tools.lib.output.EscapingLayout;
-import io.helenus.tools.lib.output.UserTextFilter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -139,6 +138,7 @@ final class NodeProcess implements AutoCloseable {
     /// Must come before the first use of a logger.
     private static void configureLog(Settings settings, Context context) {
         Path logs = logDirectory(settings.dataDirectory(), context.variables());
+        ServerLog.createDirectory(logs);
         System.setProperty(LOG_DIRECTORY_PROPERTY, logs.toString());
         // With the ten compressed files, the log takes about a hundredth of a small volume.
         long fileBytes = Machine.ofProcess().volumeBytes().applyAsLong(logs) / 256;
@@ -151,9 +151,6 @@ final class NodeProcess implements AutoCloseable {
         if (LoggerFactory.getILoggerFactory() instanceof LoggerContext log) {
             EscapingLayout.install(log);
             ServerLog.install(log, logs);
-            if (settings.encryption().enabled()) {
-                log.addTurboFilter(new UserTextFilter());
-            }
         }
     }
 

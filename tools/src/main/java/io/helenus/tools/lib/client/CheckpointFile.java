@@ -1,5 +1,6 @@
 package io.helenus.tools.lib.client;
 
+import io.helenus.commitlog.files.PrivateFiles;
 import io.helenus.engine.storage.files.NioStorageFiles;
 import io.helenus.shell.text.TextFiles;
 import java.io.IOException;
@@ -83,12 +84,10 @@ public final class CheckpointFile implements AutoCloseable {
         // Not StorageFiles.replace: an interrupted command must still save its last position.
         Path temporary = Path.of(file + ".tmp");
         try {
-            Files.write(
-                    temporary,
-                    lines,
-                    StandardOpenOption.CREATE,
-                    StandardOpenOption.TRUNCATE_EXISTING,
-                    StandardOpenOption.SYNC);
+            boolean _ = Files.deleteIfExists(temporary);
+            Files.createFile(
+                    temporary, PrivateFiles.fileMode(temporary)); // a position may hold a key
+            Files.write(temporary, lines, StandardOpenOption.SYNC);
             Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
             new NioStorageFiles().forceDirectory(file.toAbsolutePath().resolveSibling("."));
         } catch (IOException e) {

@@ -1,5 +1,6 @@
 package io.helenus.tools.lib.tablecopy;
 
+import io.helenus.commitlog.files.PrivateFiles;
 import io.helenus.tools.lib.cli.CommandFailure;
 import io.helenus.tools.lib.client.CheckpointFile;
 import java.io.IOException;
@@ -30,7 +31,9 @@ final class WorkDirectory implements AutoCloseable {
     private String position = NO_POSITION;
 
     WorkDirectory(CopySettings settings, String fingerprint) throws IOException {
-        root = Files.createDirectories(settings.work());
+        root =
+                Files.createDirectories(
+                        settings.work(), PrivateFiles.directoryMode(settings.work()));
         this.fingerprint = fingerprint;
         checkpoint =
                 new CheckpointFile(
@@ -40,7 +43,7 @@ final class WorkDirectory implements AutoCloseable {
         try {
             load(settings);
             deleteTree(scratch());
-            Files.createDirectory(scratch());
+            PrivateFiles.createDirectories(scratch());
         } catch (IOException | RuntimeException e) {
             checkpoint.close();
             throw e;

@@ -1,5 +1,6 @@
 package io.helenus.tools.command.migrate.dynamodb;
 
+import io.helenus.commitlog.files.PrivateFiles;
 import io.helenus.cql.CqlWords;
 import io.helenus.cql.TableNames;
 import io.helenus.engine.Helenus;
@@ -82,7 +83,7 @@ final class BulkLoad {
                     "the target's stream would miss the loaded items; disable it, or omit --bulk-load");
         }
         deleteFiles();
-        Files.createDirectories(directory);
+        PrivateFiles.createDirectories(directory);
         String insert =
                 "INSERT INTO %s.%s %s"
                         .formatted(
