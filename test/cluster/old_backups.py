@@ -117,7 +117,7 @@ def main() -> None:
         say("the archive is restored")
 
         session.execute("DROP KEYSPACE shop")
-        new.helenus(*restore, "--name", "old", "--key-file", key)
+        new.helenus(*restore, "--name", "old", "--key-file", key, "--roles")
         check(session, at_backup, 1)
         check_view_and_role(session, at_backup)
         say("the backup is restored")

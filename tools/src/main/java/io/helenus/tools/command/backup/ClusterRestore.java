@@ -20,7 +20,9 @@ import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -117,13 +119,28 @@ record ClusterRestore(
         withViews.removeAll(watch.awaitTables(started));
         watch.awaitViews(createViews(definitions.schema(), withViews, problems));
         try {
-            boolean hasKeys = plan.get("access_keys") != null && plan.whole("access_keys") > 0;
-            Json.Members keySource = hasKeys ? parameters(resolved) : null;
-            int roles = options.finish(definitions.roles(), cluster, admin, problems, keySource);
+            int roles =
+                    new AccessRestore(options, cluster, admin, out, problems)
+                            .run(access(plan, definitions, resolved), started);
             RestoreCommand.printResult(out, started.size(), watch.totalBytes(), roles);
         } catch (BackupException e) {
             throw new IncompleteException(e, options.merge());
         }
+    }
+
+    private AccessRestore.Source access(
+            Json.Members plan, ClusterDefinitions definitions, Source resolved) {
+        Map<String, String> settings = new TreeMap<>();
+        if (plan.get("settings") instanceof Json.Members values) {
+            values.values().keySet().forEach(name -> settings.put(name, values.text(name)));
+        }
+        boolean hasKeys = plan.get("access_keys") != null && plan.whole("access_keys") > 0;
+        return new AccessRestore.Source(
+                definitions.roles(),
+                settings,
+                plan.get("has_history") == null
+                        || plan.bool("has_history"), // release 1.3 does not say
+                hasKeys ? parameters(resolved) : null);
     }
 
     /// Comes before any key is sent, which an earlier release would write to its audit log.

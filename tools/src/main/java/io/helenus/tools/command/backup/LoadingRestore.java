@@ -71,7 +71,14 @@ record LoadingRestore(
                             schema.journal(),
                             options.undropped(),
                             problems));
-            roles = options.finish(state.roles(), cluster, admin, problems, null);
+            boolean isOwn = state.nodes().keySet().stream().anyMatch(cluster::hasNode);
+            var access =
+                    new AccessRestore.Source(state.roles(), state.settings().values(), isOwn, null);
+            roles =
+                    new AccessRestore(options, cluster, admin, out, problems)
+                            .run(
+                                    access,
+                                    plan.tables().stream().map(RestorePlan.Table::schema).toList());
         } catch (IOException e) {
             if (!Files.exists(directory.journal())) {
                 directory.delete();

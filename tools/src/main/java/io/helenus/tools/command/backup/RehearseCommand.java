@@ -72,7 +72,7 @@ final class RehearseCommand extends BackupAction {
         RestoreOptions options =
                 new RestoreOptions(
                         source.selection(),
-                        false,
+                        AccessRestore.Mode.REHEARSAL,
                         false,
                         false,
                         false,

@@ -41,6 +41,12 @@ final class RestoreCommand extends BackupAction {
     private boolean withoutRoles;
 
     @Option(
+            names = "--roles",
+            description =
+                    "Restore roles and settings although the cluster is not new. Dropped roles and revoked grants return.")
+    private boolean withRoles;
+
+    @Option(
             names = "--merge",
             description = "Add the rows to tables that exist; the latest timestamp wins.")
     private boolean merge;
@@ -128,6 +134,9 @@ final class RestoreCommand extends BackupAction {
         if (!undropped.isEmpty() && !source.isOneTableOfBackup()) {
             throw usage("--undrop needs --name and one --table");
         }
+        if (withRoles && (withoutRoles || !source.selection().isAll())) {
+            throw usage("--roles excludes --no-roles, --keyspace and --table");
+        }
         if (merge && resume) {
             throw usage("--merge and --resume exclude each other; --resume also continues a merge");
         }
@@ -141,7 +150,7 @@ final class RestoreCommand extends BackupAction {
         RestoreSelection selection = source.selection();
         return new RestoreOptions(
                 selection,
-                selection.isAll() && !withoutRoles,
+                access(),
                 merge,
                 resume,
                 acceptsLoss,
@@ -152,6 +161,13 @@ final class RestoreCommand extends BackupAction {
                 rate,
                 work,
                 source.keys().keyring());
+    }
+
+    private AccessRestore.Mode access() {
+        if (withoutRoles) {
+            return AccessRestore.Mode.WITHOUT_ROLES;
+        }
+        return withRoles ? AccessRestore.Mode.WITH_ROLES : AccessRestore.Mode.DEFAULT;
     }
 
     static void printResult(PrintWriter out, int tables, long bytes, int roles) {

@@ -21,6 +21,7 @@ import io.helenus.tools.lib.client.Cql;
 import io.helenus.tools.lib.client.RoleDefinition;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +39,7 @@ record RoleRestore(TargetCluster cluster, AdminClient admin, List<String> proble
     private static final String CIDR_GROUPS = "/v1/cidr-groups";
     private static final String GAINED = "an existing role has gained access from the source: ";
 
-    /// @param keySource see [RestoreOptions#finish]
+    /// @param keySource see [AccessRestore.Source#keys]
     /// @return warnings about roles that existed: the credentials that were skipped, and the grants that were added
     List<String> run(RoleCatalog catalog, Json.@Nullable Members keySource) throws IOException {
         restoreCidrGroups(catalog);
@@ -102,18 +103,27 @@ record RoleRestore(TargetCluster cluster, AdminClient admin, List<String> proble
     private void restorePermissions(Role role, boolean isNew, List<String> warnings)
             throws IOException {
         for (Map.Entry<Resource, Set<Permission>> grant : role.grants().entrySet()) {
-            String statement =
-                    "GRANT %s ON %s TO %s"
-                            .formatted(
-                                    Cql.join(grant.getValue(), ", ", Permission::name),
-                                    resource(grant.getKey()),
-                                    string(role.name()));
+            String statement = grant(grant.getValue(), grant.getKey(), role);
             int before = isNew ? 0 : cluster.permissionCount(role.name());
             execute(statement);
             if (!isNew && cluster.permissionCount(role.name()) > before) {
                 warnings.add(GAINED + statement);
             }
         }
+    }
+
+    static String grant(Collection<Permission> permissions, Resource resource, Role role) {
+        return "GRANT %s ON %s TO %s"
+                .formatted(
+                        Cql.join(permissions, ", ", Permission::name),
+                        resource(resource),
+                        string(role.name()));
+    }
+
+    /// The statement that lists the permissions that a role has on a resource.
+    static String list(Resource resource, Role role) {
+        return "LIST ALL PERMISSIONS ON %s OF %s"
+                .formatted(resource(resource), string(role.name()));
     }
 
     private List<String> restoreAccessKeys(RoleCatalog catalog, List<String> roles)

@@ -11,7 +11,8 @@
 /// 2. The tool creates the missing keyspaces, types and functions by CQL.
 /// 3. It starts the restore of each table, and `RestoreWatch` follows them.
 /// 4. It creates the missing views, and waits for their builds.
-/// 5. `RoleRestore` creates the roles, last, so that applications cannot log in to a half-restored cluster.
+/// 5. `AccessRestore` gives a new cluster the source's roles, with `RoleRestore`, and its settings. For any other cluster it
+///    reports what it leaves out.
 ///
 /// `rehearse` runs these steps, without the last, against a `ScratchNode` in this process.
 ///
@@ -25,7 +26,7 @@
 ///    rewriting.
 /// 3. `TableLoad` downloads a batch of SSTables, cuts off the ranges that their node did not own, and streams them to the
 ///    current replicas with [io.helenus.tools.lib.load]. The replicas compute indexes and view updates.
-/// 4. `RoleRestore` creates the roles.
+/// 4. `AccessRestore` runs as above.
 ///
 /// `RestoreJournal` records each finished step in the work directory, for `--resume`.
 ///
@@ -34,7 +35,7 @@
 /// # Limits and special cases
 ///
 /// A restore continues after a table, view or role has failed. Existing types, functions, service levels and CIDR
-/// groups are kept. An existing role keeps its credentials and options, and gains the source's service level and
+/// groups are kept. If roles are restored, an existing one keeps its credentials and options, and gains the source's service level and
 /// grants. An existing view is kept, and is an error if it belongs to another table. A table that was already restored
 /// from this source, or from a later state, only gets its missing views. `--resume` keeps the first run's moment.
 @NullMarked

@@ -66,7 +66,7 @@ final class AccessKeyRestoreTest {
             node.execute(
                     "ALTER ROLE cassandra WITH PASSWORD = 'pw'; CREATE ROLE locked; CREATE ROLE rotated; CREATE ACCESS KEY FOR rotated");
             String line =
-                    "restore %s -u cassandra --password pw --from file://%s"
+                    "restore %s --roles -u cassandra --password pw --from file://%s"
                             .formatted(source, directory.resolve("source-location"));
 
             assertThat(throughTool ? node.runWithoutAdminPort(0, line) : node.run(0, line))

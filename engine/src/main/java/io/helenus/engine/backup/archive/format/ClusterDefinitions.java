@@ -18,11 +18,16 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 
-/// What users have defined in a cluster: keyspaces with all that is in them, roles, permissions and service levels. The
+/// What users have defined in a cluster: keyspaces with all that is in them, roles, permissions, service levels and settings. The
 /// archive stores them in parts, so that a change adds only its own part to a catalog. Immutable.
 ///
 /// @param schema without the system keyspaces
-public record ClusterDefinitions(Schema schema, RoleCatalog roles) {
+/// @param settings the values that `ALTER SYSTEM` has set
+public record ClusterDefinitions(Schema schema, RoleCatalog roles, Map<String, String> settings) {
+    /// Release 1.3 fails on a new kind, but takes only the roles from a part of this one. So the settings are the identities of
+    /// a catalog without roles, under a name that no role can have.
+    private static final Key SETTINGS = new Key(Kind.ROLE, "");
+
     private static final WholeSchemaCodec CODEC = new WholeSchemaCodec(List.of());
 
     /// Stored by ordinal.
@@ -47,7 +52,8 @@ public record ClusterDefinitions(Schema schema, RoleCatalog roles) {
     }
 
     public static ClusterDefinitions of(ClusterState state) {
-        return new ClusterDefinitions(schemaOf(state.schema().userKeyspaces()), state.roles());
+        return new ClusterDefinitions(
+                schemaOf(state.schema().userKeyspaces()), state.roles(), state.settings().values());
     }
 
     private static Schema schemaOf(Collection<KeyspaceSchema> keyspaces) {
@@ -90,6 +96,14 @@ public record ClusterDefinitions(Schema schema, RoleCatalog roles) {
                     new Key(Kind.ACCESS_KEYS, ""),
                     ByteBuffer.wrap(RoleCodec.encodeAccessKeys(roles)));
         }
+        if (!settings.isEmpty()) {
+            parts.put(
+                    SETTINGS,
+                    encode(
+                            new RoleCatalog(
+                                    0, Map.of(), settings, Map.of(), Map.of(), Map.of(), Map.of(),
+                                    null)));
+        }
         return parts;
     }
 
@@ -116,9 +130,11 @@ public record ClusterDefinitions(Schema schema, RoleCatalog roles) {
             }
         }
         RoleCatalog catalog = withRoles(access, roles);
+        ByteBuffer settings = parts.get(SETTINGS);
         return new ClusterDefinitions(
                 schemaOf(keyspaces.values()),
-                keys == null ? catalog : RoleCodec.withAccessKeys(catalog, keys));
+                keys == null ? catalog : RoleCodec.withAccessKeys(catalog, keys),
+                settings == null ? Map.of() : RoleCodec.decode(settings.slice()).identities());
     }
 
     private static RoleCatalog withRoles(RoleCatalog access, Map<String, Role> roles) {
@@ -141,7 +157,7 @@ public record ClusterDefinitions(Schema schema, RoleCatalog roles) {
         return ByteBuffer.wrap(RoleCodec.encode(catalog));
     }
 
-    /// All parts but the access keys in one piece, for a response: bytes schema · bytes roles.
+    /// All parts but the access keys and the settings in one piece, for a response: bytes schema · bytes roles.
     public byte[] encode() {
         return new ClusterOutput()
                 .bytes(CODEC.encode(schema))
@@ -154,6 +170,6 @@ public record ClusterDefinitions(Schema schema, RoleCatalog roles) {
         Schema schema = CODEC.decode(in.bytes("a schema", Integer.MAX_VALUE), List.of());
         RoleCatalog roles = RoleCodec.decode(in.bytes("roles", Integer.MAX_VALUE));
         in.expectEnd();
-        return new ClusterDefinitions(schema, roles);
+        return new ClusterDefinitions(schema, roles, Map.of());
     }
 }

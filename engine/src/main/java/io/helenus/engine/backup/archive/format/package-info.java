@@ -53,7 +53,8 @@
 /// | 13 | metadata epoch | i64 epoch · uuid hash of the log · list of uuid metadata members · list of uuid lost nodes |
 ///
 /// Types 9 to 11 are written from feature level 6 on, and 12 and 13 from level 7 on. The content of a cluster part is
-/// a schema with one keyspace, a role catalog, or from level 7 on the access keys (`ClusterDefinitions`).
+/// a schema with one keyspace, a role catalog, or from level 7 on the access keys (`ClusterDefinitions`). The optional
+/// role part with an empty name has the `ALTER SYSTEM` settings, as the identities of its catalog.
 ///
 /// **Log chunk:** a sequence of entries, each u8 type · its fields:
 ///

@@ -169,6 +169,16 @@ record RecoveryPlanner(
                                     earlier.map(restore -> restore.source().moment().toString())
                                             .orElse(null)));
         }
+        Json.Members settings = Json.object();
+        point.definitions()
+                .settings()
+                .forEach((name, value) -> {
+                    if (state.settings().epochOf(name)
+                            == 0) { // also a reset is this cluster's own decision
+                        settings.put(name, value);
+                    }
+                });
+        boolean hasDroppedRole = state.roles().lastId() > state.roles().roles().size();
         return Json.object()
                 .put("cluster", point.cluster().toString())
                 .put("moment", point.moment().toString())
@@ -176,6 +186,8 @@ record RecoveryPlanner(
                         "definitions",
                         Base64.getEncoder().encodeToString(point.definitions().encode()))
                 .put("access_keys", point.definitions().roles().accessKeys().size())
+                .put("settings", settings)
+                .put("has_history", point.cluster().equals(state.clusterId()) || hasDroppedRole)
                 .put("tables", new Json.Items(tables))
                 .putTexts("warnings", point.warnings());
     }
