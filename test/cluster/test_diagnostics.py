@@ -103,7 +103,7 @@ def test_the_archive_has_each_live_node_and_nothing_planted(cluster: SecureClust
     files = collect(tmp_path / "all.zip", "with 3 of 3 nodes")
     assert sorted(files) == [f"{node}_7000/{name}" for node in NODES for name in FILES] + ["summary.txt"]
     full_logs = "".join(log.read_text() for log in cluster.directory.glob("*/logs/helenus.log"))
-    assert all(planted in full_logs for planted in (VALUE, NUMBER, SECRET))
+    assert SECRET in full_logs  # in the path of backup_location
     for name, text in files.items():
         assert "Not collected" not in text, name
         for absent in ("planted", b"planted".hex(), NUMBER, cluster.superuser[1], "PRIVATE KEY"):

@@ -147,7 +147,8 @@ final class NodeQueries implements NodeService {
                 opened.schema().timeUuids(),
                 node.nanoTime(),
                 node.wallMicros(),
-                sampling);
+                sampling,
+                opened.options().settings().authentication().isEnabled());
     }
 
     /// Persists the latest write timestamp.

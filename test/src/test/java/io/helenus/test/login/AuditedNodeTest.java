@@ -91,7 +91,7 @@ class AuditedNodeTest {
                                         .setTracing(true))
                         .getExecutionInfo()
                         .getQueryTrace();
-        assertThat(trace.getParameters().get("query")).contains("PASSWORD = '*******'");
+        assertThat(trace.getParameters().get("query")).contains("PASSWORD = ?");
         admin.execute(
                 admin.prepare("ALTER ROLE app WITH PASSWORD = '%s'".formatted(SECRET))
                         .bind()

@@ -140,7 +140,7 @@ public final class DataPermissions {
         return Objects.requireNonNull(schema.keyspace(table.keyspace()));
     }
 
-    /// Traces hold the statements and values of all roles, so without SELECT they are readable only by session id.
+    /// Traces hold the statements of all roles, so without SELECT they are readable only by session id.
     private static boolean isPublic(SelectPlan plan) {
         return switch (plan.table().keyspace()) {
             case SchemaNames.SYSTEM_SCHEMA, SchemaNames.SYSTEM_VIRTUAL_SCHEMA -> true;
@@ -151,10 +151,12 @@ public final class DataPermissions {
         };
     }
 
-    /// These store mutations and results as blobs, to which no mask applies.
+    /// These store mutations and results as blobs, or statements with their literals. No mask applies to either.
     private static boolean holdsRowsOfOtherTables(TableSchema table) {
         return table.id().equals(SystemSchema.paxos().id())
-                || table.id().equals(SystemSchema.batches().id());
+                || table.id().equals(SystemSchema.batches().id())
+                || (table.keyspace().equals(SchemaNames.SYSTEM)
+                        && table.name().equals("prepared_statements"));
     }
 
     private static Set<String> restrictedColumns(Select select, SelectPlan plan) {

@@ -1,7 +1,5 @@
 package io.helenus.engine.query.execution;
 
-import io.helenus.cql.CqlHighlighter;
-import io.helenus.cql.PasswordRedaction;
 import io.helenus.engine.cluster.placement.ReplicatedTable;
 import io.helenus.engine.query.ClientState;
 import io.helenus.engine.query.Request;
@@ -28,6 +26,7 @@ import io.helenus.engine.util.metrics.TopPartitions;
 import io.helenus.engine.util.statements.StatementExecution;
 import io.helenus.engine.util.statements.StatementLabel;
 import io.helenus.engine.util.statements.StatementRow;
+import io.helenus.engine.util.statements.StatementText;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowKeys;
 import java.util.List;
@@ -44,11 +43,6 @@ public final class RequestMeter {
 
     /// More event loops than these share the counts of all other threads.
     private static final int SLOTS_MAX = 64;
-
-    private static final String UNKNOWN = "?";
-
-    /// More of a text than its line in the log has.
-    private static final int TEXT_CHARS_MAX = 4_000;
 
     private final SlowQueries slow;
     private final TopPartitions top;
@@ -153,7 +147,7 @@ public final class RequestMeter {
         if (isSlow(request.elapsedMicros, request.queuedNanos)) {
             slow.add(
                     read.table().keyspace(),
-                    PasswordRedaction.redact(bound.text()),
+                    StatementText.withoutLiterals(bound.text()),
                     request.client.role(),
                     request.client.remoteAddress(),
                     timeSpent(
@@ -356,7 +350,7 @@ public final class RequestMeter {
             TimeSpent time = timeSpent(micros, queuedNanos, waitedFor);
             slow.add(
                     table.keyspace(),
-                    withoutValues(write.text()),
+                    StatementText.withoutLiterals(write.text()),
                     client.role(),
                     client.remoteAddress(),
                     time,
@@ -416,7 +410,7 @@ public final class RequestMeter {
                 conditional(slot, firstTable, begunMicros);
             }
             if (isSlow(now - begunMicros, queuedNanos)) {
-                String text = withoutValues(first.text());
+                String text = StatementText.withoutLiterals(first.text());
                 slow.add(
                         firstTable.keyspace(),
                         statements == 1 ? text : "batch of %s: %s".formatted(statements, text),
@@ -498,33 +492,5 @@ public final class RequestMeter {
         for (int i = 0; i < mutations.count(); i++) {
             sample(mutations.table(i), mutations.key(i), mutations.length(i));
         }
-    }
-
-    /// What is written may be secret, so its constants become question marks.
-    public static String withoutValues(String whole) {
-        String text = whole.length() <= TEXT_CHARS_MAX ? whole : beginning(whole);
-        StringBuilder out = new StringBuilder();
-        int at = 0;
-        for (CqlHighlighter.Span span : CqlHighlighter.highlight(text)) {
-            switch (span.kind()) {
-                case STRING, NUMBER, CONSTANT, ERROR, COMMENT -> {
-                    out.append(text, at, span.start()).append(UNKNOWN);
-                    at = span.end();
-                }
-                case KEYWORD, TYPE, NAME, QUOTED_NAME, MARKER, SYMBOL -> {
-                    // They say what is done.
-                }
-            }
-        }
-        return out.append(text, at, text.length()).toString();
-    }
-
-    /// Ends where a constant may not be cut into what looks like names.
-    private static String beginning(String text) {
-        int end = TEXT_CHARS_MAX;
-        while (end > 0 && " ,(".indexOf(text.charAt(end - 1)) < 0) {
-            end--;
-        }
-        return text.substring(0, end) + "…";
     }
 }

@@ -2,6 +2,7 @@ package io.helenus.engine.query.processor;
 
 import io.helenus.cql.PasswordRedaction;
 import io.helenus.engine.error.CqlException;
+import io.helenus.engine.error.ErrorCode;
 import io.helenus.engine.query.BoundValues;
 import io.helenus.engine.query.ForwardingHandler;
 import io.helenus.engine.query.Request;
@@ -12,6 +13,8 @@ import io.helenus.engine.types.NativeType;
 import io.helenus.engine.util.budget.Charge;
 import io.helenus.engine.util.clock.MonotonicClock;
 import io.helenus.engine.util.clock.WallClock;
+import io.helenus.engine.util.statements.StatementLabel;
+import io.helenus.engine.util.statements.StatementText;
 import io.helenus.engine.util.tracing.Trace;
 import io.helenus.engine.util.tracing.TraceSampling;
 import io.helenus.sstable.model.ByteWriter;
@@ -29,6 +32,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A traced request runs on a thread that may block. Its response is sent after the trace is stored, because drivers
 /// read the trace at once and retry only for some milliseconds.
+///
+/// Other roles can read a trace. So it has literals, bound values and error messages only if its client has asked for it, on a
+/// node without authentication.
 public final class TracedRequests extends ForwardingHandler {
     private static final int MAX_VALUE_CHARS = 1000;
     private static final int FORMATTED_BYTES_MAX = 64 << 10;
@@ -39,25 +45,36 @@ public final class TracedRequests extends ForwardingHandler {
     private final MonotonicClock nanoTime;
     private final WallClock wallMicros;
     private final TraceSampling sampling;
+    private final boolean hasRoles;
 
     /// @param store keeps what was traced
+    /// @param hasRoles whether clients log in
     public TracedRequests(
             QueryProcessor queries,
             TraceTables store,
             TimeUuids ids,
             MonotonicClock nanoTime,
             WallClock wallMicros,
-            TraceSampling sampling) {
+            TraceSampling sampling,
+            boolean hasRoles) {
         super(queries);
         this.store = store;
         this.ids = ids;
         this.nanoTime = nanoTime;
         this.wallMicros = wallMicros;
         this.sampling = sampling;
+        this.hasRoles = hasRoles;
+    }
+
+    private boolean showsValues(Request request) {
+        return request.tracing && !hasRoles;
     }
 
     /// A trace outlives its request and its account, so its size is bounded.
-    private static String shown(String statement) {
+    private String shown(String statement, Request request) {
+        if (!showsValues(request)) {
+            return StatementText.forOthers(statement);
+        }
         String text = PasswordRedaction.redactBounded(statement);
         return text.length() <= STATEMENT_CHARS_MAX
                 ? text
@@ -88,14 +105,15 @@ public final class TracedRequests extends ForwardingHandler {
         Session session;
         switch (submission) {
             case TextQuery(String text) -> {
-                String shown = shown(text);
+                String shown = shown(text, request);
                 session = new Session("Execute CQL3 query", shown, request, later);
-                session.trace.add("Parsing " + shown);
+                session.isUnparsed = true;
+                session.trace.add("Parsing " + (showsValues(request) ? shown : "the statement"));
             }
             case Prepared statement -> {
-                String shown = shown(statement.text());
+                String shown = shown(statement.text(), request);
                 session = new Session("Execute CQL3 prepared query", shown, request, later);
-                if (statement instanceof PreparedStatement prepared) {
+                if (showsValues(request) && statement instanceof PreparedStatement prepared) {
                     session.addValues(prepared.markers(), request.values);
                 }
             }
@@ -114,12 +132,15 @@ public final class TracedRequests extends ForwardingHandler {
         private final UUID id = new UUID(ids.nextMostSignificant(), ids.leastSignificant());
         private final long begunMicros = wallMicros.getAsLong();
         private final Map<String, String> parameters = new LinkedHashMap<>();
+        private final boolean showsValues;
         private Outcome outcome = Outcome.LATER;
+        boolean isUnparsed; // when the trace began
 
         Session(String activity, @Nullable String text, Request request, Completion later) {
             this.activity = activity;
             this.request = request;
             this.later = later;
+            showsValues = showsValues(request);
             parameters.put("consistency_level", request.consistency.name());
             if (request.pageSize > 0) {
                 parameters.put("page_size", Integer.toString(request.pageSize));
@@ -205,7 +226,16 @@ public final class TracedRequests extends ForwardingHandler {
 
         @Override
         public void failed(CqlException error) {
-            trace.add(PasswordRedaction.withoutHashes("Request failed: " + error.getMessage()));
+            ErrorCode code = error.code();
+            if (!showsValues
+                    && isUnparsed
+                    && (code == ErrorCode.SYNTAX_ERROR || code == ErrorCode.INVALID)) {
+                parameters.put(
+                        "query", StatementLabel.INVALID.text()); // a value may lack its quotes
+            }
+            trace.add(
+                    PasswordRedaction.withoutHashes(
+                            "Request failed: " + (showsValues ? error.getMessage() : code)));
             end(() -> later.failed(error));
         }
     }

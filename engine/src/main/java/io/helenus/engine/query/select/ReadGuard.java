@@ -10,7 +10,6 @@ import io.helenus.engine.schema.SchemaNames;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.types.Names;
 import io.helenus.engine.util.metrics.LogText;
-import io.helenus.engine.util.metrics.UserText;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.ReadTally;
 import io.helenus.sstable.model.RowKeys;
@@ -41,7 +40,7 @@ final class ReadGuard {
     private final Supplier<ReadLimits> inForce;
     private final InetSocketAddress self;
     private final ReadTally tally;
-    private final List<UserText> warnings = new ArrayList<>();
+    private final List<Warning> warnings = new ArrayList<>();
     private ReadLimits limits; // of the current request
     private boolean exempt;
     private long purgeableBefore;
@@ -88,8 +87,12 @@ final class ReadGuard {
                 limits.localBytesFail());
     }
 
+    /// @param text for the client
+    /// @param logged the same without the partition key
+    record Warning(String text, String logged) {}
+
     /// The warnings and counts of the commands before the current one.
-    record Saved(List<UserText> warnings, int rows, int tombstones, long allRows, long bytes) {}
+    record Saved(List<Warning> warnings, int rows, int tombstones, long allRows, long bytes) {}
 
     Saved save() {
         return new Saved(List.copyOf(warnings), rows, tombstones, allRows, bytes);
@@ -105,7 +108,7 @@ final class ReadGuard {
 
     /// Adds a warning that is sent and logged if the read succeeds.
     void warn(String text) {
-        warnings.add(new UserText(text, text));
+        warnings.add(new Warning(text, text));
     }
 
     /// Bytes that the values of a page may have.
@@ -121,12 +124,14 @@ final class ReadGuard {
             warnOfTombstones(plan, request, partition);
         }
         if (tally.bytes() > limits.localBytesWarn()) {
+            String before =
+                    "1 nodes loaded over %s bytes and issued local read size warnings for query "
+                            .formatted(tally.bytes());
+            String after = " (see local_read_size_warn_threshold)";
             warnings.add(
-                    UserText.around(
-                            "1 nodes loaded over %s bytes and issued local read size warnings for query "
-                                    .formatted(tally.bytes()),
-                            statement(plan, request, partition),
-                            " (see local_read_size_warn_threshold)"));
+                    new Warning(
+                            before + statement(plan, request, partition, true) + after,
+                            before + logged(plan, request, partition) + after));
         }
     }
 
@@ -162,17 +167,28 @@ final class ReadGuard {
     }
 
     private void warnOfTombstones(SelectPlan plan, Request request, ByteWriter partition) {
-        String statement = statement(plan, request, partition);
+        String statement = statement(plan, request, partition, true);
+        String before =
+                "Read %s live rows and %s tombstone cells for query "
+                        .formatted(tally.liveRows(), tally.tombstones());
+        String shown = statement.substring(0, Math.min(statement.length(), STATEMENT_CHARS_MAX));
+        String after = " (see tombstone_warn_threshold)";
+        warnings.add(
+                new Warning(
+                        before + shown + token(plan, partition) + after,
+                        before + logged(plan, request, partition) + after));
+    }
+
+    /// A key is often a secret, such as a session id. Its token finds the partition too.
+    private static String logged(SelectPlan plan, Request request, ByteWriter partition) {
+        return statement(plan, request, partition, false) + token(plan, partition);
+    }
+
+    private static String token(SelectPlan plan, ByteWriter partition) {
         long token = partition.length() == 0 ? Long.MIN_VALUE : RowKeys.token(partition.array(), 0);
         // A short or guessable key can be computed from its token.
         boolean isMasked = plan.masksKey() && PagingCipher.hasMask(plan.table().partitionKey());
-        warnings.add(
-                UserText.around(
-                        "Read %s live rows and %s tombstone cells for query "
-                                .formatted(tally.liveRows(), tally.tombstones()),
-                        statement.substring(0, Math.min(statement.length(), STATEMENT_CHARS_MAX)),
-                        "; token %s (see tombstone_warn_threshold)"
-                                .formatted(isMasked ? "****" : token)));
+        return "; token " + (isMasked ? "****" : token);
     }
 
     /// Ends a request that is answered: its client and the log get the warnings.
@@ -184,7 +200,7 @@ final class ReadGuard {
                             "Read on table %s has exceeded the size warning threshold of %,d bytes",
                             plan.table(),
                             limits.coordinatorBytesWarn());
-            warnings.add(new UserText(text, text));
+            warnings.add(new Warning(text, text));
         }
         if (!warnings.isEmpty()) {
             tell(request);
@@ -192,8 +208,8 @@ final class ReadGuard {
     }
 
     private void tell(Request request) {
-        for (UserText warning : warnings) {
-            LOG.warn("{}; role {}", warning, role(request));
+        for (Warning warning : warnings) {
+            LOG.warn("{}; role {}", warning.logged(), role(request));
             request.warn(warning.text());
         }
         warnings.clear();
@@ -205,7 +221,7 @@ final class ReadGuard {
 
     /// Says which limit ended the read.
     CqlException failure(SelectPlan plan, Request request, ByteWriter partition) {
-        UserText statement = UserText.statement(statement(plan, request, partition));
+        String statement = logged(plan, request, partition);
         if (tally.tombstones() > limits.tombstonesFail() && !exempt) {
             LOG.error(
                     "Scanned over {} tombstones during query '{}'; query aborted (see tombstone_failure_threshold); role {}",
@@ -262,7 +278,8 @@ final class ReadGuard {
     }
 
     /// The read as a statement: of one partition if it was given by its key.
-    private static String statement(SelectPlan plan, Request request, ByteWriter partition) {
+    private static String statement(
+            SelectPlan plan, Request request, ByteWriter partition, boolean showsKey) {
         StringBuilder text = new StringBuilder("SELECT ");
         text.append(columns(plan)).append(" FROM ").append(plan.table());
         if (plan.where().partitions().isKeys() && partition.length() > 0) {
@@ -275,7 +292,7 @@ final class ReadGuard {
                 int at = PartitionKeys.valueOffset(array, key, column.position(), count);
                 int bytes = PartitionKeys.valueLength(array, at, length, count);
                 text.append(separator).append(Names.maybeQuote(column.name())).append(" = ");
-                text.append(column.type().format(array, at, bytes));
+                text.append(showsKey ? column.type().format(array, at, bytes) : "?");
                 separator = " AND ";
             }
         }

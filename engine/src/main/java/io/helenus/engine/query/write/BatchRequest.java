@@ -18,6 +18,7 @@ import io.helenus.engine.replication.request.RequestDeadline;
 import io.helenus.engine.replication.request.WriteType;
 import io.helenus.engine.schema.Schema;
 import io.helenus.engine.util.Preconditions;
+import io.helenus.engine.util.metrics.RedactedException;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -100,7 +101,8 @@ record BatchRequest(
             later().failed(known);
             return;
         }
-        LOG.error("A write of {} failed", request.client.remoteAddress(), why);
+        LOG.error(
+                "A write of {} failed", request.client.remoteAddress(), RedactedException.of(why));
         later().failed(new CqlException(ErrorCode.SERVER_ERROR, String.valueOf(why)));
     }
 

@@ -6,6 +6,7 @@ import io.helenus.engine.cluster.placement.SlowReplicas;
 import io.helenus.engine.replication.forward.ForwardResponse.Status;
 import io.helenus.engine.replication.request.CoordinatorEnvironment;
 import io.helenus.engine.util.binary.Binary;
+import io.helenus.engine.util.metrics.RedactedException;
 import io.helenus.gossip.Endpoint;
 import io.helenus.sstable.model.ByteWriter;
 import java.nio.ByteBuffer;
@@ -66,7 +67,10 @@ public final class ForwardServer {
                             try {
                                 response = handler.execute(statement, deadlineNanos);
                             } catch (RuntimeException e) {
-                                LOG.error("A statement that {} has forwarded failed", from, e);
+                                LOG.error(
+                                        "A statement that {} has forwarded failed",
+                                        from,
+                                        RedactedException.of(e));
                             } finally {
                                 bytes.release(size);
                                 respond(from, message, response);

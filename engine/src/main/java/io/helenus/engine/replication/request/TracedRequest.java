@@ -54,7 +54,10 @@ record TracedRequest(Trace trace, Verb verb, long askedNanos, ResponseHandler ha
 
     @Override
     public void onFailure(Endpoint from, RequestFailure failure) {
-        trace.add("%s to /%s failed: %s".formatted(verb, from, failure.text()));
+        // The other node's message may quote a value.
+        boolean isRemote = failure.reason() == RequestFailure.Reason.REMOTE;
+        String cause = isRemote ? "error code " + failure.code() : failure.text();
+        trace.add("%s to /%s failed: %s".formatted(verb, from, cause));
         trace.run(() -> handler.onFailure(from, failure));
     }
 }

@@ -22,10 +22,8 @@ import io.helenus.engine.util.background.BackgroundTask;
 import io.helenus.engine.util.background.Next;
 import io.helenus.sstable.file.CorruptSSTableException;
 import io.helenus.sstable.model.ByteWriter;
-import io.helenus.sstable.model.RowKeys;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
@@ -274,12 +272,11 @@ final class RecoverySweep {
             return;
         }
         services.statistics().add(Event.UNDECODABLE);
-        byte[] partition = key.partition();
         LOG.error(
-                "Cannot decode the transaction state in system.paxos with row_key = 0x{} and cf_id = {}: {}. It is"
+                "Cannot decode the transaction state in system.paxos with token(row_key) = {} and cf_id = {}: {}. It is"
                         + " replaced with another replica's copy if one is intact; otherwise requests for this partition"
                         + " fail (see manual/cql/transactions.md)",
-                HexFormat.of().formatHex(partition, RowKeys.PARTITION_KEY_OFFSET, partition.length),
+                key.token(),
                 key.table(),
                 cause.getMessage());
     }

@@ -91,10 +91,29 @@ public final class AdminRequest {
         return KEYS_VALUE.matcher(text).replaceAll("$1***");
     }
 
-    /// As JSON, without keys.
+    /// As JSON for the log, without encryption keys and partition keys.
     @Override
     public String toString() {
-        return withoutKeys(parameters.text());
+        return withoutKeys(loggable(parameters, true));
+    }
+
+    /// A response as JSON for the log. Its lists and nested objects are left out, because they may describe rows.
+    static String loggable(Json response) {
+        return response instanceof Json.Members members ? loggable(members, false) : "done";
+    }
+
+    private static String loggable(Json.Members members, boolean withNested) {
+        Json.Members kept = Json.object();
+        members.values()
+                .forEach((name, value) -> {
+                    if (name.equals("key")) {
+                        kept.put(name, "?");
+                    } else if (withNested
+                            || !(value instanceof Json.Items || value instanceof Json.Members)) {
+                        kept.put(name, value);
+                    }
+                });
+        return kept.text();
     }
 
     /// @throws AdminException if there is a parameter of another name

@@ -1,6 +1,5 @@
 package io.helenus.engine.server.console;
 
-import io.helenus.cql.PasswordRedaction;
 import io.helenus.engine.cluster.auth.Principal;
 import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.error.CqlException;
@@ -20,6 +19,7 @@ import io.helenus.engine.util.clock.MonotonicClock;
 import io.helenus.engine.util.json.Json;
 import io.helenus.engine.util.statements.StatementExecution;
 import io.helenus.engine.util.statements.StatementRecorder;
+import io.helenus.engine.util.statements.StatementText;
 import io.helenus.sstable.model.ByteWriter;
 import java.net.InetSocketAddress;
 import java.util.Arrays;
@@ -229,7 +229,7 @@ final class CqlExecution extends RequestHandle implements RequestHandler.Complet
 
     @Override
     public String statement() {
-        return PasswordRedaction.redactBounded(statement);
+        return StatementText.forOthers(statement);
     }
 
     @Override

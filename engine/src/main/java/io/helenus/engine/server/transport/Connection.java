@@ -8,6 +8,7 @@ import io.helenus.engine.server.transport.protocol.ErrorEncoder;
 import io.helenus.engine.server.transport.protocol.FramingException;
 import io.helenus.engine.server.transport.protocol.Protocol;
 import io.helenus.engine.util.Preconditions;
+import io.helenus.engine.util.metrics.RedactedException;
 import io.helenus.engine.util.threads.CurrentLoop;
 import io.helenus.engine.util.tls.TlsSessions;
 import io.helenus.sstable.model.ByteWriter;
@@ -194,7 +195,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         if (cause instanceof IOException) {
             LOG.debug("{} broke off", this, cause);
         } else {
-            LOG.error("Closing {}", this, cause);
+            LOG.error("Closing {}", this, RedactedException.of(cause));
         }
         abort();
     }

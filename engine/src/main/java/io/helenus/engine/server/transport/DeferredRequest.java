@@ -18,6 +18,7 @@ import io.helenus.engine.util.budget.LoopLimits;
 import io.helenus.engine.util.budget.RequestAccount;
 import io.helenus.engine.util.budget.WaitTimer;
 import io.helenus.engine.util.metrics.Delay;
+import io.helenus.engine.util.metrics.RedactedException;
 import io.helenus.engine.util.metrics.TimeSpent;
 import io.helenus.engine.util.threads.MeasuredTask;
 import io.helenus.sstable.model.ByteWriter;
@@ -220,7 +221,8 @@ final class DeferredRequest extends MeteredRequest
             finish(NOTHING, 0, List.of(), Dispatcher.serverError(e));
             throw e;
         } catch (Throwable e) {
-            LOG.error("Request of {} failed", theirs.client.remoteAddress(), e);
+            LOG.error(
+                    "Request of {} failed", theirs.client.remoteAddress(), RedactedException.of(e));
             finish(out.array(), 0, List.of(), Dispatcher.serverError(e));
         }
     }
@@ -294,7 +296,8 @@ final class DeferredRequest extends MeteredRequest
             failure = Dispatcher.serverError(e);
             throw e;
         } catch (Throwable e) {
-            LOG.error("Request of {} failed", theirs.client.remoteAddress(), e);
+            LOG.error(
+                    "Request of {} failed", theirs.client.remoteAddress(), RedactedException.of(e));
             failure = Dispatcher.serverError(e);
         } finally {
             loop.busy = false;

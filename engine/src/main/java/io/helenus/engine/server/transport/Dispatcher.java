@@ -23,6 +23,7 @@ import io.helenus.engine.server.transport.protocol.Notations;
 import io.helenus.engine.server.transport.protocol.Protocol;
 import io.helenus.engine.server.transport.protocol.RequestDecoder;
 import io.helenus.engine.util.budget.LoopLimits;
+import io.helenus.engine.util.metrics.RedactedException;
 import io.helenus.sstable.model.ByteWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -145,7 +146,7 @@ final class Dispatcher {
             throw e;
         } catch (Throwable e) {
             abandonSpare(request, ErrorCode.SERVER_ERROR);
-            LOG.error("{} of {} failed", Protocol.name(opcode), client, e);
+            LOG.error("{} of {} failed", Protocol.name(opcode), client, RedactedException.of(e));
             sendError(client, replyVersion, stream, serverError(e), List.of());
         } finally {
             if (opcode == Protocol.BATCH || length > LoopState.KEPT_BYTES_MAX) {

@@ -1,6 +1,5 @@
 package io.helenus.engine.server.transport;
 
-import io.helenus.cql.PasswordRedaction;
 import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.query.Request;
 import io.helenus.engine.query.RequestHandler.BatchEntry;
@@ -9,11 +8,12 @@ import io.helenus.engine.query.RequestHandler.Prepared;
 import io.helenus.engine.query.RequestHandler.Submission;
 import io.helenus.engine.query.RequestHandler.TextQuery;
 import io.helenus.engine.util.metrics.LogText;
+import io.helenus.engine.util.statements.StatementText;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.StringJoiner;
 
-/// Describes a request, without passwords and bound values. A text is built only when it is shown. None of it needs the
+/// Describes a request, without its literals and bound values, because other roles may see it. A text is built only when it is shown. None of it needs the
 /// bytes of the request any more.
 sealed interface RequestText {
     /// In Cassandra's words, with the text of a prepared statement after its id.
@@ -43,7 +43,7 @@ sealed interface RequestText {
 
     /// A batch may repeat a long prepared statement thousands of times, so its text is cut off.
     private static String describe(Prepared prepared, int charsMax) {
-        String text = PasswordRedaction.redactBounded(prepared.text());
+        String text = StatementText.forOthers(prepared.text());
         return "%s [%s]"
                 .formatted(HexFormat.of().formatHex(prepared.id()), LogText.line(text, charsMax));
     }
@@ -57,7 +57,7 @@ sealed interface RequestText {
 
         @Override
         public String statement() {
-            return PasswordRedaction.redactBounded(text);
+            return StatementText.forOthers(text);
         }
     }
 
@@ -69,7 +69,7 @@ sealed interface RequestText {
 
         @Override
         public String statement() {
-            return "PREPARE " + PasswordRedaction.redactBounded(text);
+            return "PREPARE " + StatementText.forOthers(text);
         }
     }
 
@@ -84,7 +84,7 @@ sealed interface RequestText {
 
         @Override
         public String statement() {
-            return PasswordRedaction.redactBounded(prepared.text());
+            return StatementText.forOthers(prepared.text());
         }
     }
 
@@ -94,7 +94,7 @@ sealed interface RequestText {
             implements RequestText {
         private static final int ENTRY_CHARS_MAX = 200;
 
-        /// Later prepared statements appear as their ids alone.
+        /// Later statements appear without their texts.
         private static final int TEXTS_MAX = 20;
 
         @Override
@@ -104,7 +104,7 @@ sealed interface RequestText {
                 Prepared prepared = entries.get(i).prepared();
                 String entry;
                 if (prepared == null) {
-                    entry = text(entries.get(i));
+                    entry = i < TEXTS_MAX ? text(entries.get(i)) : "…";
                 } else if (i < TEXTS_MAX) {
                     entry = describe(prepared, ENTRY_CHARS_MAX);
                 } else {
@@ -124,7 +124,7 @@ sealed interface RequestText {
 
         private static String text(BatchEntry entry) {
             Prepared prepared = entry.prepared();
-            return PasswordRedaction.redactBounded(
+            return StatementText.forOthers(
                     prepared == null ? String.valueOf(entry.text()) : prepared.text());
         }
     }

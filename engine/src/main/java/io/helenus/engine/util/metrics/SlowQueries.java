@@ -108,7 +108,7 @@ public final class SlowQueries {
 
     /// Records an execution that has just ended.
     ///
-    /// @param text without what must not be in a log
+    /// @param text without literals
     /// @param role null for an anonymous client
     /// @param time without collections; this log takes it over
     /// @param rows that were returned or written
@@ -229,7 +229,7 @@ public final class SlowQueries {
                     slow.role(),
                     slow.keyspace(),
                     describe(slow.time()),
-                    UserText.statement(slow.statement()));
+                    slow.statement());
         }
         long more = takeOthers();
         if (more > 0) {

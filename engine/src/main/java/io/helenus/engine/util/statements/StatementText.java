@@ -3,6 +3,7 @@ package io.helenus.engine.util.statements;
 import io.helenus.cql.CqlHighlighter;
 import io.helenus.cql.CqlHighlighter.Kind;
 import io.helenus.cql.CqlHighlighter.Span;
+import io.helenus.cql.PasswordRedaction;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -62,6 +63,12 @@ public final class StatementText {
     /// @param hasFailed whether to replace a quoted name where a value may stand, because the quotes may be the mistake
     public static String wholeWithoutLiterals(String statement, boolean hasFailed) {
         return withoutLiterals(statement, hasFailed, true);
+    }
+
+    /// A statement as others than its client may see it. It need not have been parsed yet, so a password without quotes is
+    /// removed too.
+    public static String forOthers(String statement) {
+        return wholeWithoutLiterals(PasswordRedaction.redactBounded(statement), false);
     }
 
     private static String withoutLiterals(

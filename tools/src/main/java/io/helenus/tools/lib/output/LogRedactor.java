@@ -8,8 +8,8 @@ import io.helenus.engine.cluster.placement.ReplicaNode;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.storage.TableName;
 import io.helenus.engine.storage.TableStore;
+import io.helenus.engine.util.metrics.RedactedException;
 import io.helenus.engine.util.metrics.SafeText;
-import io.helenus.engine.util.metrics.UserText;
 import io.helenus.gossip.Endpoint;
 import io.helenus.gossip.ring.Member;
 import io.helenus.shell.format.ControlCharacters;
@@ -98,10 +98,15 @@ final class LogRedactor {
                             .limit(FRAMES_MAX)
                             .map(StackTraceElementProxy::getStackTraceElement)
                             .toList();
+            String name = thrown.getClassName();
+            String message = Objects.requireNonNullElse(thrown.getMessage(), "");
+            if (name.equals(RedactedException.class.getName())) {
+                name = message.split(":", 2)[0];
+            }
             out.append(depth == 0 ? "" : "Caused by: ")
-                    .append(thrown.getClassName())
+                    .append(name)
                     .append(": ")
-                    .append(phrases(Objects.requireNonNullElse(thrown.getMessage(), ""), frames))
+                    .append(phrases(message, frames))
                     .append('\n');
             frames.forEach(frame -> out.append("\tat ").append(frame).append('\n'));
             thrown = thrown.getCause();
@@ -135,7 +140,7 @@ final class LogRedactor {
                     ReplicaNode _ ->
                     value.toString();
             case TableSchema _, TableStore _, TableName _, SafeText _ -> value.toString();
-            case String _, UserText _ -> phrases(value.toString(), callers);
+            case String text -> phrases(text, callers);
             case Throwable thrown -> thrown.getClass().getName();
             default -> "?";
         };

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.util.LogbackMDCAdapter;
-import io.helenus.engine.util.metrics.UserText;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,7 +41,7 @@ class RedactedLogTest {
                 List.of(secret),
                 URI.create("s3://" + secret),
                 Path.of(secret),
-                UserText.statement(secret));
+                Optional.of(secret));
         logger.error(
                 "Failed",
                 new IllegalStateException("Invalid value " + secret, new IOException(secret)));
