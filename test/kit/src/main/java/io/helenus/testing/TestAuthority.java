@@ -57,6 +57,15 @@ public final class TestAuthority {
         return authority;
     }
 
+    /// An authority that this one certifies. Its certificates come without their chain.
+    public TestAuthority intermediate(String subject) {
+        TestAuthority authority = new TestAuthority(directory, subject);
+        write(
+                authority.certificate(),
+                sign(subject, authority.keys, YEAR, extension("551d13", der(SEQUENCE, TRUE))));
+        return authority;
+    }
+
     public Path certificate() {
         return directory.resolve(name + ".pem");
     }
@@ -139,10 +148,19 @@ public final class TestAuthority {
 
     /// A CRL in PEM, whose next update was due yesterday.
     public String revocationList(Issued... revoked) throws IOException, GeneralSecurityException {
+        return revocationList(
+                false, Arrays.stream(revoked).map(Issued::certificate).toArray(Path[]::new));
+    }
+
+    /// The same for certificate files.
+    public String revocationList(boolean isDelta, Path... revoked)
+            throws IOException, GeneralSecurityException {
         Instant now = Instant.now();
+        byte[] deltaIndicator =
+                der(0xa0, der(SEQUENCE, extension("551d1b", der(0x02, new byte[] {1}))));
         byte[][] entries = new byte[revoked.length][];
         for (int i = 0; i < revoked.length; i++) {
-            try (InputStream in = Files.newInputStream(revoked[i].certificate())) {
+            try (InputStream in = Files.newInputStream(revoked[i])) {
                 var read =
                         (X509Certificate)
                                 CertificateFactory.getInstance("X.509").generateCertificate(in);
@@ -154,11 +172,13 @@ public final class TestAuthority {
                 "X509 CRL",
                 der(
                         SEQUENCE,
+                        der(0x02, new byte[] {1}),
                         ECDSA_SHA256,
                         new X500Principal("CN=" + name).getEncoded(),
                         time(now.minus(YEAR)),
                         time(now.plus(EXPIRED)),
-                        revoked.length == 0 ? new byte[0] : der(SEQUENCE, entries)));
+                        revoked.length == 0 ? new byte[0] : der(SEQUENCE, entries),
+                        isDelta ? deltaIndicator : new byte[0]));
     }
 
     private String signed(String label, byte[] body) {

@@ -27,10 +27,17 @@ import org.jspecify.annotations.Nullable;
 /// a CRL after its next update was due. A late CRL therefore causes no outage.
 ///
 /// @param nextUpdate the earliest that a CRL announces
-record RevocationList(Set<Entry> revoked, Instant nextUpdate) {
-    static final RevocationList EMPTY = new RevocationList(Set.of(), Instant.MAX);
+/// @param trusted the certificates of the truststore, which a peer may leave out of its chain
+record RevocationList(Set<Entry> revoked, Instant nextUpdate, List<X509Certificate> trusted) {
+    static final RevocationList EMPTY = new RevocationList(Set.of(), Instant.MAX, List.of());
 
-    record Entry(X500Principal issuer, BigInteger serial) {}
+    private static final String DELTA_INDICATOR = "2.5.29.27";
+
+    record Entry(X500Principal issuer, BigInteger serial) {
+        static Entry of(X509Certificate certificate) {
+            return new Entry(certificate.getIssuerX500Principal(), certificate.getSerialNumber());
+        }
+    }
 
     /// Reads one or more CRLs, in PEM or DER. Blocks.
     ///
@@ -53,6 +60,10 @@ record RevocationList(Set<Entry> revoked, Instant nextUpdate) {
                             "the CRL of %s is not signed by a certificate of the truststore"
                                     .formatted(issuer));
                 }
+                if (crl.getExtensionValue(DELTA_INDICATOR) != null) {
+                    throw new CRLException(
+                            "the CRL of %s is a delta CRL; use the complete one".formatted(issuer));
+                }
                 for (X509CRLEntry entry :
                         Objects.requireNonNullElse(
                                 crl.getRevokedCertificates(), Set.<X509CRLEntry>of())) {
@@ -67,9 +78,45 @@ record RevocationList(Set<Entry> revoked, Instant nextUpdate) {
                     nextUpdate = crl.getNextUpdate().toInstant();
                 }
             }
-            return new RevocationList(revoked, nextUpdate);
+            revokeSubordinates(trusted, revoked);
+            return new RevocationList(revoked, nextUpdate, trusted);
         } catch (GeneralSecurityException | TlsException e) {
             throw new TlsException("cannot use crl_file %s: %s".formatted(file, e.getMessage()), e);
+        }
+    }
+
+    /// A chain ends at the first certificate of the truststore, so a revoked authority above that one would go unnoticed.
+    private static void revokeSubordinates(List<X509Certificate> trusted, Set<Entry> revoked) {
+        for (boolean isChanged = true; isChanged; ) {
+            isChanged = false;
+            for (X509Certificate certificate : trusted) {
+                if (hasRevokedIssuer(certificate, trusted, revoked)) {
+                    isChanged |= revoked.add(Entry.of(certificate));
+                }
+            }
+        }
+    }
+
+    /// An authority that was certified again stays valid while one of its certificates in the truststore is.
+    private static boolean hasRevokedIssuer(
+            X509Certificate certificate, List<X509Certificate> trusted, Set<Entry> revoked) {
+        List<Entry> issuers =
+                trusted.stream()
+                        .filter(authority -> signs(authority, certificate))
+                        .map(Entry::of)
+                        .toList();
+        return !issuers.isEmpty() && revoked.containsAll(issuers);
+    }
+
+    private static boolean signs(X509Certificate authority, X509Certificate certificate) {
+        if (!authority.getSubjectX500Principal().equals(certificate.getIssuerX500Principal())) {
+            return false;
+        }
+        try {
+            certificate.verify(authority.getPublicKey());
+            return true;
+        } catch (GeneralSecurityException otherKey) {
+            return false;
         }
     }
 
@@ -86,8 +133,7 @@ record RevocationList(Set<Entry> revoked, Instant nextUpdate) {
     }
 
     boolean revokes(X509Certificate certificate) {
-        return revoked.contains(
-                new Entry(certificate.getIssuerX500Principal(), certificate.getSerialNumber()));
+        return revoked.contains(Entry.of(certificate));
     }
 
     /// Names the first revoked certificate of a chain; null if there is none.
@@ -100,6 +146,9 @@ record RevocationList(Set<Entry> revoked, Instant nextUpdate) {
                                 certificate.getSerialNumber().toString(16));
             }
         }
-        return null;
+        return !chain.isEmpty() && hasRevokedIssuer(chain.getLast(), trusted, revoked)
+                ? "the authority %s is revoked by crl_file"
+                        .formatted(chain.getLast().getIssuerX500Principal())
+                : null;
     }
 }
