@@ -292,9 +292,7 @@ public final class KeyStores {
                 bytes.length >= Integer.BYTES && ByteBuffer.wrap(bytes).getInt() == JCEKS_MAGIC;
         KeyStore store = KeyStore.getInstance(isJceks ? "JCEKS" : source.type());
         try {
-            store.load(
-                    new ByteArrayInputStream(bytes),
-                    password == null ? null : password.toCharArray());
+            load(store, bytes, password);
         } catch (IOException | RuntimeException e) {
             throw new TlsException(
                     e.getCause() instanceof UnrecoverableKeyException
@@ -303,6 +301,21 @@ public final class KeyStores {
                     e);
         }
         return store;
+    }
+
+    /// No password may mean the empty one, which PKCS#12 needs to decrypt the certificates. A JKS truststore needs none.
+    private static void load(KeyStore store, byte[] bytes, @Nullable String password)
+            throws IOException, GeneralSecurityException {
+        try {
+            store.load(
+                    new ByteArrayInputStream(bytes),
+                    Objects.requireNonNullElse(password, "").toCharArray());
+        } catch (IOException e) {
+            if (password != null) {
+                throw e;
+            }
+            store.load(new ByteArrayInputStream(bytes), null);
+        }
     }
 
     private static List<Identity> fromStore(KeyStore store, KeyStoreSource source)

@@ -160,4 +160,22 @@ class KeyStoresTest {
         assertThat(KeyStores.certificates(source)).contains(root);
         assertThat(KeyStores.certificates(file(root.getEncoded()))).containsExactly(root);
     }
+
+    @ParameterizedTest
+    @CsvSource({"PKCS12, ''", "JKS, ''", "JKS, secret"})
+    void aStoreMayNeedNoPassword(String type, String password) throws Exception {
+        KeyStores.Identity identity = KeyStores.identity(source("ec-sec1.key", null, "ec.crt"));
+        KeyStore store = KeyStore.getInstance(type);
+        store.load(null, null);
+        store.setKeyEntry(
+                "node", identity.key(), new char[0], new X509Certificate[] {identity.leaf()});
+        Path file = directory.resolve("store.bin");
+        try (OutputStream out = Files.newOutputStream(file)) {
+            store.store(out, password.toCharArray());
+        }
+
+        assertThat(KeyStores.identity(KeyStoreSource.of(file, null))).isEqualTo(identity);
+        assertThat(KeyStores.certificates(KeyStoreSource.of(file, null)))
+                .containsExactly(identity.leaf());
+    }
 }
