@@ -92,6 +92,18 @@
                   </includes>
                 </resource>
                 <resource>
+                  <directory>../../shell/src/main/java</directory>
+                  <includes>
+                    <include>io/helenus/shell/client/TlsSessionBuilder.java</include>
+                  </includes>
+                </resource>
+                <resource>
+                  <directory>../../engine/tls/src/main/java</directory>
+                  <includes>
+                    <include>io/helenus/tls/TlsProbe.java</include>
+                  </includes>
+                </resource>
+                <resource>
                   <directory>../../engine/src/main/java</directory>
                   <includes>
                     <include>io/helenus/engine/util/background/Backoff.java</include>

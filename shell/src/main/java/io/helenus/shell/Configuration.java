@@ -7,6 +7,7 @@ import io.helenus.shell.options.ShellEnvironment;
 import io.helenus.shell.options.ShellOptions.InvalidOptionException;
 import io.helenus.shell.text.TextFiles;
 import io.helenus.shell.tls.TlsOptions;
+import io.helenus.shell.tls.TlsOptions.Use;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -202,7 +203,8 @@ final class Configuration {
     ClientSecurity security(
             @Nullable String username, @Nullable String password, boolean ssl, String host) {
         String user = username == null ? variable(USERNAME_VARIABLE) : username;
-        TlsOptions tls = ssl || isOn("connection", "ssl") ? tls(host) : null;
+        TlsOptions tls =
+                ssl || isOn("connection", "ssl") ? tls(host) : unasked(Use.PREFERRED, host);
         if (user == null && password == null && namesTokenFile()) {
             try {
                 return withToken(environment.tokenFile(), tls);
@@ -214,7 +216,14 @@ final class Configuration {
             user = login("username");
         }
         if (user == null && password == null) {
-            return withSavedToken(host, tls);
+            // Every command in a node's container can read this variable anyway. It goes to no
+            // other host.
+            String own = variable("HELENUS_SUPERUSER_PASSWORD");
+            return own != null
+                            && Boolean.parseBoolean(variable("HELENUS_CONTAINER"))
+                            && IdentityProvider.isLoopback(host)
+                    ? new ClientSecurity("cassandra", own, tls)
+                    : withSavedToken(host, tls);
         }
         return new ClientSecurity(
                 user, password == null && user != null ? password(user) : password, tls);
@@ -236,8 +245,10 @@ final class Configuration {
         try {
             TokenFile.Login login = Files.exists(tokens.path()) ? tokens.login() : null;
             if (login != null && login.isFor(host)) {
-                if (tls != null || IdentityProvider.isLoopback(host)) {
+                if (TlsOptions.isRequired(tls) || IdentityProvider.isLoopback(host)) {
                     return withToken(tokens, tls);
+                } else if (tls != null) {
+                    return withToken(tokens, unasked(Use.FOR_TOKEN, host));
                 }
                 warnings.add("Warning: The saved token is not sent to " + host + " without --ssl.");
             }
@@ -263,11 +274,26 @@ final class Configuration {
         return owner == null || owner.equals(user) ? login("password") : null;
     }
 
-    private TlsOptions tls(String host) {
+    private @Nullable Path certificates(String host) {
         String certificates = variable("SSL_CERTFILE");
         if (certificates == null) {
             certificates = cqlshrc.get("certfiles", host.toLowerCase(Locale.ROOT));
         }
+        return path(certificates == null ? cqlshrc.get("ssl", CERTIFICATE_FILE) : certificates);
+    }
+
+    /// Null if the cqlshrc turns TLS off.
+    private @Nullable TlsOptions unasked(Use use, String host) {
+        if (Boolean.FALSE.equals(onOff("connection", "ssl"))) {
+            return null;
+        }
+        return TlsOptions.unasked(
+                use,
+                isCheckOn("SSL_VALIDATE", "validate") ? certificates(host) : null,
+                isCheckOn("SSL_CHECK_HOSTNAME", "check_hostname"));
+    }
+
+    private TlsOptions tls(String host) {
         Path userCertificate = path(cqlshrc.get("ssl", "usercert"));
         Path userKey = path(cqlshrc.get("ssl", "userkey"));
         if (userCertificate == null && userKey != null) {
@@ -281,7 +307,7 @@ final class Configuration {
         }
         String password = variable("SSL_USERKEY_PASSWORD");
         return new TlsOptions(
-                path(certificates == null ? cqlshrc.get("ssl", CERTIFICATE_FILE) : certificates),
+                certificates(host),
                 userCertificate,
                 userKey,
                 validate,

@@ -9,6 +9,7 @@ import io.helenus.shell.options.ShellExtension;
 import io.helenus.shell.options.ShellOptions;
 import io.helenus.shell.options.ShellOptions.InvalidOptionException;
 import io.helenus.shell.text.Encodings;
+import io.helenus.shell.tls.TlsOptions;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -133,7 +134,7 @@ public final class ShellCommand implements Callable<Integer> {
 
     @Option(
             names = "--ssl",
-            description = "Use TLS; $SSL_CERTFILE names a file of certificates to trust.")
+            description = "Require TLS; $SSL_CERTFILE names a file of certificates to trust.")
     private boolean ssl;
 
     @Option(
@@ -281,7 +282,7 @@ public final class ShellCommand implements Callable<Integer> {
                     "Using connect timeout: %s seconds"
                             .formatted(options.connectTimeout().toSeconds()),
                     "Using '%s' encoding".formatted(options.encoding().name()),
-                    "Using ssl: " + (options.tls() != null ? "True" : "False"));
+                    "Using ssl: " + (TlsOptions.isRequired(options.tls()) ? "True" : "False"));
         }
         if (ownsProcess && !debug) {
             silenceLog();

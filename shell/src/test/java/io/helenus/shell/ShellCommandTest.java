@@ -42,7 +42,7 @@ class ShellCommandTest {
                                 null,
                                 null,
                                 null,
-                                null,
+                                TlsOptions.unasked(TlsOptions.Use.PREFERRED, null, true),
                                 Duration.ofSeconds(5),
                                 Duration.ofSeconds(10),
                                 null,
@@ -102,6 +102,26 @@ class ShellCommandTest {
                 .isEqualTo(
                         new TlsOptions(
                                 folder.resolve("ca.pem"), null, null, true, true, null, null));
+    }
+
+    @Test
+    void tlsIsPreferredUnlessItIsTurnedOff() throws IOException {
+        shell.variables.put("SSL_CERTFILE", "ca.pem");
+        shell.run("");
+        assertThat(shell.targets.getLast().tls())
+                .isEqualTo(
+                        new TlsOptions(
+                                folder.resolve("ca.pem"),
+                                null,
+                                null,
+                                true,
+                                true,
+                                null,
+                                null,
+                                TlsOptions.Use.PREFERRED));
+        write(folder.resolve("rc"), "[connection]\nssl = false\n");
+        shell.run("", "--cqlshrc", "rc");
+        assertThat(shell.targets.getLast().tls()).isNull();
     }
 
     @Test

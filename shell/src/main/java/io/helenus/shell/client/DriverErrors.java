@@ -89,7 +89,7 @@ public final class DriverErrors {
     private static String reason(Target target, Throwable root) {
         if (wasClosedByServer(root)) {
             return "the server closed the connection"
-                    + (target.tls() == null ? "; does it require TLS (--ssl)?" : "");
+                    + (TlsOptions.isRequired(target.tls()) ? "" : "; does it require TLS (--ssl)?");
         }
         String text = text(root);
         return switch (root) {

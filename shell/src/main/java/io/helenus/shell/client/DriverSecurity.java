@@ -3,7 +3,6 @@ package io.helenus.shell.client;
 import com.datastax.oss.driver.api.core.auth.AuthenticationException;
 import com.datastax.oss.driver.api.core.auth.PlainTextAuthProviderBase;
 import com.datastax.oss.driver.api.core.metadata.EndPoint;
-import com.datastax.oss.driver.api.core.session.SessionBuilder;
 import com.datastax.oss.driver.api.core.ssl.SslEngineFactory;
 import io.helenus.shell.oidc.TokenFile;
 import io.helenus.shell.tls.TlsClient;
@@ -20,7 +19,7 @@ public final class DriverSecurity {
     /// @param tokens if not null, supplies the password of each new connection
     /// @throws IOException if a certificate or key cannot be read; the message is one line
     public static void configure(
-            SessionBuilder<?, ?> builder,
+            TlsSessionBuilder<?> builder,
             @Nullable String username,
             @Nullable String password,
             @Nullable TokenFile tokens,
@@ -34,7 +33,9 @@ public final class DriverSecurity {
                             password == null ? "" : password,
                             tokens));
         }
-        if (tls != null) {
+        if (tls != null && tls.use() == TlsOptions.Use.PREFERRED) {
+            builder.preferTls(node -> tls.load().newEngine(node));
+        } else if (tls != null) {
             builder.withSslEngineFactory(new Engines(tls.load()));
         }
     }

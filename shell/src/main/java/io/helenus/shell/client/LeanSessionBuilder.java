@@ -4,8 +4,6 @@ import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.config.DriverConfigLoader;
 import com.datastax.oss.driver.api.core.context.DriverContext;
 import com.datastax.oss.driver.api.core.session.ProgrammaticArguments;
-import com.datastax.oss.driver.api.core.session.SessionBuilder;
-import com.datastax.oss.driver.internal.core.context.DefaultDriverContext;
 import com.datastax.oss.driver.internal.core.context.LifecycleListener;
 import com.datastax.oss.protocol.internal.FrameCodec;
 import com.datastax.oss.protocol.internal.request.Startup;
@@ -17,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Builds sessions that send a fixed set of startup options. The driver's own code for these options loads a JSON
 /// library, which takes a seventh of the time to the first prompt.
-final class LeanSessionBuilder extends SessionBuilder<LeanSessionBuilder, CqlSession> {
+final class LeanSessionBuilder extends TlsSessionBuilder<LeanSessionBuilder> {
     private static final String CQL_VERSION = "3.0.0";
 
     private final Map<String, String> startupOptions;
@@ -43,7 +41,7 @@ final class LeanSessionBuilder extends SessionBuilder<LeanSessionBuilder, CqlSes
     @Override
     protected DriverContext buildContext(
             DriverConfigLoader configLoader, ProgrammaticArguments arguments) {
-        return new DefaultDriverContext(configLoader, arguments) {
+        return new Context(configLoader, arguments) {
             @Override
             public Map<String, String> getStartupOptions() {
                 return startupOptions;
@@ -59,10 +57,5 @@ final class LeanSessionBuilder extends SessionBuilder<LeanSessionBuilder, CqlSes
                 return List.of(); // there is one that reports usage, in JSON
             }
         };
-    }
-
-    @Override
-    protected CqlSession wrap(CqlSession session) {
-        return session;
     }
 }

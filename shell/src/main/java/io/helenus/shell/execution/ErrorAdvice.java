@@ -11,6 +11,7 @@ import io.helenus.cql.advice.Advisor;
 import io.helenus.shell.client.ClientFactory.Target;
 import io.helenus.shell.client.ClientHolder;
 import io.helenus.shell.client.CqlException;
+import io.helenus.shell.tls.TlsOptions;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,10 +65,13 @@ final class ErrorAdvice {
         if (target.username() != null && target.tokens() == null) {
             arguments.add("--username=" + target.username());
         }
-        if (target.tls() != null) {
+        TlsOptions tls = target.tls();
+        if (TlsOptions.isRequired(tls)) {
             arguments.add("--ssl");
         }
-        if (target.username() != null || target.tls() != null) {
+        if (target.username() != null
+                || TlsOptions.isRequired(tls)
+                || (tls != null && tls.certificates() != null)) {
             arguments.addAll(loginFiles);
         }
         return arguments;
@@ -94,7 +98,8 @@ final class ErrorAdvice {
     private List<List<@Nullable ByteBuffer>> rows(String select) {
         // system_views needs a permission, and a refusal would be audited as the user's own
         // attempt.
-        boolean mayBeLoggedIn = holder.target().username() != null || holder.target().tls() != null;
+        boolean mayBeLoggedIn =
+                holder.target().username() != null || TlsOptions.isRequired(holder.target().tls());
         if (isAbandoned || (mayBeLoggedIn && select.contains(" FROM system_views."))) {
             return List.of();
         }

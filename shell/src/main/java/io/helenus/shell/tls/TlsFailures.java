@@ -23,7 +23,10 @@ public final class TlsFailures {
         String text = String.valueOf(failure.getMessage());
         Matcher alert = ALERT.matcher(text);
         if (alert.find()) {
-            return alert(alert.group(1), options.userCertificate() != null);
+            String problem = alert(alert.group(1), options.userCertificate() != null);
+            return problem.endsWith(SETTINGS) && !TlsOptions.isRequired(options)
+                    ? problem + ", which is sent only with --ssl"
+                    : problem;
         }
         boolean isPlain =
                 text.startsWith("not an SSL/TLS record")
@@ -31,7 +34,15 @@ public final class TlsFailures {
                         || text.contains("Unrecognized record version")
                         || text.contains("closed while SSL/TLS handshake")
                         || text.contains("Remote host terminated the handshake");
-        return isPlain ? NO_TLS : "the TLS handshake failed: " + text;
+        if (!isPlain) {
+            return "the TLS handshake failed: " + text;
+        }
+        return switch (options.use()) {
+            case REQUIRED -> NO_TLS;
+            case PREFERRED -> "the server responded neither to a plain request nor to TLS";
+            case FOR_TOKEN ->
+                    "the server does not accept TLS, without which the saved token is not sent";
+        };
     }
 
     private static String alert(String name, boolean hasCertificate) {

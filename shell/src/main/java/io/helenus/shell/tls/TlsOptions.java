@@ -1,6 +1,8 @@
 package io.helenus.shell.tls;
 
+import io.helenus.tls.TlsProbe;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import javax.net.ssl.KeyManager;
@@ -24,7 +26,56 @@ public record TlsOptions(
         boolean validate,
         boolean checkHostname,
         @Nullable KeyStorePasswords stores,
-        @Nullable String userKeyPassword) {
+        @Nullable String userKeyPassword,
+        Use use) {
+    /// When a connection has TLS.
+    public enum Use {
+        /// Always, as the user has asked.
+        REQUIRED,
+        /// If the node is beyond loopback and offers it.
+        PREFERRED,
+        /// Always, because a saved token is sent unasked.
+        FOR_TOKEN
+    }
+
+    /// For TLS that the user has asked for.
+    public TlsOptions(
+            @Nullable Path certificates,
+            @Nullable Path userCertificate,
+            @Nullable Path userKey,
+            boolean validate,
+            boolean checkHostname,
+            @Nullable KeyStorePasswords stores,
+            @Nullable String userKeyPassword) {
+        this(
+                certificates,
+                userCertificate,
+                userKey,
+                validate,
+                checkHostname,
+                stores,
+                userKeyPassword,
+                Use.REQUIRED);
+    }
+
+    /// For TLS that nobody has asked for. It presents no client certificate.
+    ///
+    /// @param certificates null to accept any server certificate
+    public static TlsOptions unasked(Use use, @Nullable Path certificates, boolean checkHostname) {
+        return new TlsOptions(
+                certificates, null, null, certificates != null, checkHostname, null, null, use);
+    }
+
+    /// Whether the user has asked for TLS, as with `--ssl`.
+    public static boolean isRequired(@Nullable TlsOptions options) {
+        return options != null && options.use == Use.REQUIRED;
+    }
+
+    /// Whether the next connection to this port has TLS. May probe the port, and then blocks.
+    public boolean appliesTo(InetSocketAddress server, TlsProbe probe, int timeoutMillis) {
+        return use != Use.PREFERRED || probe.choosesTls(server, timeoutMillis);
+    }
+
     /// Reads the files.
     ///
     /// @throws IOException with one line that names the file and its setting

@@ -11,16 +11,19 @@ import io.helenus.testing.TestAuthority;
 import io.helenus.testing.TestAuthority.Issued;
 import io.helenus.tls.KeyStoreSource;
 import io.helenus.tls.TlsClients;
+import io.helenus.tls.TlsProbe;
 import io.helenus.tools.command.nodetool.NodeTool;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import javax.net.ssl.SSLSocket;
@@ -32,6 +35,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// `client_encryption_options` on a real port, with native TLS where it loads.
@@ -201,6 +205,69 @@ class ClientTlsTest {
             }
             request(kept);
             assertServed(secure(bob));
+        }
+    }
+
+    @Test
+    void aRevokedAuthorityInTheTruststoreEndsEverythingBelowIt() throws Exception {
+        TestAuthority upper = authority.intermediate("upper");
+        TestAuthority lower = upper.intermediate("lower");
+        TestAuthority other = authority.intermediate("other");
+        Path trust = directory.resolve("trust.pem");
+        for (TestAuthority each : List.of(lower, upper, other, authority)) {
+            Files.write(
+                    trust,
+                    Files.readAllBytes(each.certificate()),
+                    StandardOpenOption.CREATE,
+                    StandardOpenOption.APPEND);
+        }
+        Path crl = Files.writeString(directory.resolve("crl.pem"), authority.revocationList());
+        start("require_client_auth=optional", "truststore=" + trust, "crl_file=" + crl);
+        Issued alice = upper.client("alice");
+        Issued bob = lower.client("bob");
+        Issued carol = other.client("carol");
+        try (Socket first = secure(alice);
+                Socket second = secure(bob);
+                Socket kept = secure(carol)) {
+            for (Socket each : List.of(first, second, kept)) {
+                request(each);
+            }
+            Files.writeString(crl, authority.revocationList(true, upper.certificate()));
+            assertThat(reloadSsl(1)).contains("delta CRL");
+
+            Files.writeString(crl, authority.revocationList(false, upper.certificate()));
+            assertThat(reloadSsl(0)).contains("Reloaded");
+            assertThat(first.getInputStream().read()).isEqualTo(-1);
+            assertThat(second.getInputStream().read()).isEqualTo(-1);
+            request(kept);
+        }
+        // The JDK withholds a certificate of an authority that the node does not name, so one is
+        // required from here on.
+        node.close();
+        start("require_client_auth=true", "truststore=" + trust, "crl_file=" + crl);
+        for (Issued revoked : List.of(alice, bob)) {
+            assertThatThrownBy(() -> assertServed(secure(revoked))).isInstanceOf(IOException.class);
+        }
+        assertServed(secure(carol));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, false, false", "true, true, false", "false, false, true"})
+    void aProbeFindsTls(boolean enabled, boolean optional, boolean isPlain) throws Exception {
+        start("enabled=" + enabled, "optional=" + optional);
+        int timeout = (int) Duration.ofMinutes(2).toMillis();
+        InetSocketAddress cql = node.nativeAddress().orElseThrow();
+
+        assertThat(TlsProbe.CQL.respondsInPlainText(cql, timeout)).isEqualTo(isPlain);
+        assertThat(TlsProbe.HTTP.respondsInPlainText(node.adminAddress().orElseThrow(), timeout))
+                .isEqualTo(isPlain);
+        assertThat(TlsProbe.CQL.choosesTls(cql, timeout)).as("on loopback").isFalse();
+        try (Socket socket = plain()) {
+            socket.setTcpNoDelay(true);
+            for (byte each : TlsProbe.CQL.request().array()) {
+                socket.getOutputStream().write(each);
+            }
+            assertThat(socket.getInputStream().read()).isEqualTo(isPlain ? 0x84 : TlsProbe.OFFERED);
         }
     }
 

@@ -1,7 +1,6 @@
 package io.helenus.kafka;
 
 import com.datastax.oss.driver.api.core.CqlSession;
-import com.datastax.oss.driver.api.core.CqlSessionBuilder;
 import com.datastax.oss.driver.api.core.DefaultConsistencyLevel;
 import com.datastax.oss.driver.api.core.DriverException;
 import com.datastax.oss.driver.api.core.config.DefaultDriverOption;
@@ -10,12 +9,17 @@ import com.datastax.oss.driver.api.core.config.ProgrammaticDriverConfigLoaderBui
 import com.datastax.oss.driver.api.core.metadata.EndPoint;
 import com.datastax.oss.driver.api.core.ssl.SslEngineFactory;
 import com.datastax.oss.driver.internal.core.loadbalancing.DcInferringLoadBalancingPolicy;
+import io.helenus.shell.client.TlsSessionBuilder;
 import io.helenus.tools.lib.client.DriverFailures;
 import io.helenus.tools.lib.client.HostAddress;
 import io.helenus.tools.lib.client.Retries;
 import io.helenus.tools.lib.feed.FeedClient;
 import io.helenus.tools.lib.feed.Shard;
 import io.helenus.tools.lib.feed.TableName;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslProvider;
+import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
@@ -56,21 +60,38 @@ final class ClusterConnection implements AutoCloseable {
                                 DefaultDriverOption.LOAD_BALANCING_POLICY_CLASS,
                                 DcInferringLoadBalancingPolicy.class);
         FeedClient.speculate(options);
-        CqlSessionBuilder builder =
-                CqlSession.builder()
-                        .withApplicationName("Helenus Kafka connector")
-                        .withClassLoader(plugin)
-                        .withConfigLoader(options.build())
-                        .addContactPoints(contactPoints(config));
+        TlsSessionBuilder<?> builder = new TlsSessionBuilder<>();
+        builder.withApplicationName("Helenus Kafka connector")
+                .withClassLoader(plugin)
+                .withConfigLoader(options.build())
+                .addContactPoints(contactPoints(config));
         String username = config.getString(SourceConfig.USERNAME);
         if (!username.isEmpty()) {
             builder.withAuthCredentials(
                     username, config.getPassword(SourceConfig.PASSWORD).value());
         }
-        if (config.getBoolean(SourceConfig.TLS)) {
+        Boolean usesTls = config.getBoolean(SourceConfig.TLS);
+        if (usesTls == null) {
+            builder.preferTls(preferredEngines(config));
+        } else if (usesTls) {
             builder.withSslEngineFactory(new TlsEngines(config));
         }
         session = builder.build();
+    }
+
+    /// Without a truststore, the connection is encrypted and the node is not verified.
+    private static TlsSessionBuilder.Engines preferredEngines(SourceConfig config) {
+        if (config.getString(SslConfigs.SSL_TRUSTSTORE_LOCATION_CONFIG) != null
+                || config.getPassword(SslConfigs.SSL_TRUSTSTORE_CERTIFICATES_CONFIG) != null) {
+            return new TlsEngines(config)::create;
+        }
+        return node ->
+                SslContextBuilder.forClient()
+                        .sslProvider(SslProvider.JDK)
+                        .trustManager(InsecureTrustManagerFactory.INSTANCE)
+                        .endpointIdentificationAlgorithm(null)
+                        .build()
+                        .newEngine(ByteBufAllocator.DEFAULT, node.getHostString(), node.getPort());
     }
 
     /// One is enough: the name of a pod that is down does not resolve.
@@ -135,7 +156,10 @@ final class ClusterConnection implements AutoCloseable {
 
         @Override
         public SSLEngine newSslEngine(EndPoint node) {
-            InetSocketAddress address = (InetSocketAddress) node.resolve();
+            return create((InetSocketAddress) node.resolve());
+        }
+
+        SSLEngine create(InetSocketAddress address) {
             return engines.createClientSslEngine(
                     address.getHostString(), address.getPort(), identification);
         }

@@ -68,9 +68,10 @@ final class SourceConfig extends AbstractConfig {
                 .define(
                         TLS,
                         BOOLEAN,
-                        false,
+                        null,
                         Importance.HIGH,
-                        "Connect to Helenus with TLS, as the other ssl.* settings say.")
+                        "Require TLS, as the other ssl.* settings say, or never use it. By default, nodes beyond"
+                                + " loopback that offer TLS get it, and are verified if there is a truststore.")
                 .withClientSslSupport()
                 .define(
                         CONSISTENCY,

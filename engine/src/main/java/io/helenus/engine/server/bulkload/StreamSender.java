@@ -72,6 +72,8 @@ public final class StreamSender implements AutoCloseable {
         }
     }
 
+    private record Started(boolean authenticates, boolean startsTls) {}
+
     private StreamSender(BlockingSocket socket) {
         this.socket = socket;
         in = new DataInputStream(socket);
@@ -81,6 +83,7 @@ public final class StreamSender implements AutoCloseable {
     ///
     /// @param timeoutMillis for connecting, and for each response until the login
     /// @param tls a new client engine; null for a plain connection
+    /// @param isTlsOptional whether the connection stays plain if the node does not offer TLS
     /// @param username empty for none; it and the password are sent only if the node asks for them
     /// @throws StreamException if the peer is no node, or refuses the connection or the login
     /// @throws javax.net.ssl.SSLException if either side rejects the other's certificate
@@ -88,6 +91,7 @@ public final class StreamSender implements AutoCloseable {
             InetSocketAddress address,
             int timeoutMillis,
             @Nullable SSLEngine tls,
+            boolean isTlsOptional,
             String username,
             String password)
             throws IOException {
@@ -95,7 +99,7 @@ public final class StreamSender implements AutoCloseable {
         try {
             StreamSender sender = new StreamSender(socket);
             sender.greet(address);
-            sender.login(tls, username, password);
+            sender.login(tls, isTlsOptional, username, password);
             socket.setTimeoutMillis(
                     sender.isClusterAware() ? SILENCE_MILLIS : SILENCE_WITHOUT_HEARTBEATS_MILLIS);
             return sender;
@@ -130,18 +134,29 @@ public final class StreamSender implements AutoCloseable {
         version = Hello.versionOf(answer);
     }
 
-    private void login(@Nullable SSLEngine engine, String username, String password)
+    private void login(
+            @Nullable SSLEngine engine, boolean isTlsOptional, String username, String password)
             throws IOException {
         if (version < StreamFormat.LOGIN_VERSION) {
-            if (engine != null) {
+            if (engine != null && !isTlsOptional) {
                 throw new StreamException("the node runs an older release, which has no TLS");
             }
             return;
         }
-        Frames.begin(frame, StreamFormat.START).writeByte(engine == null ? 0 : 1);
+        boolean requiresTls = engine != null && !isTlsOptional;
+        Frames.begin(frame, StreamFormat.START)
+                .writeByte(requiresTls ? 1 : 0)
+                .writeByte(engine == null ? 0 : 1);
         writeFrame();
-        boolean authenticates = Frames.parse(receive(StreamFormat.STARTED), ByteBuffer::get) != 0;
-        if (engine != null) {
+        Started response =
+                Frames.parse(
+                        receive(StreamFormat.STARTED),
+                        flags ->
+                                new Started(
+                                        flags.get() != 0,
+                                        flags.hasRemaining() && flags.get() != 0));
+        boolean authenticates = response.authenticates();
+        if (engine != null && (requiresTls || response.startsTls())) {
             TlsStream started = TlsStream.start(socket, engine);
             tls = started;
             in = new DataInputStream(started);

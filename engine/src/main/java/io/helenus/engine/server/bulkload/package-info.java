@@ -48,13 +48,13 @@
 /// |      |              |      | if up, u32 count of ranges, each i64 from (excluded), i64 to       |
 /// |      |              |      | (included); a range from a token to itself is the whole ring       |
 /// |   12 | heartbeat    | R    | v3: empty; every 5 s while R is processing a message               |
-/// |   13 | start        | S    | v4: u8 1 for TLS                                                   |
-/// |   14 | started      | R    | v4: u8 1 if the node checks credentials                            |
+/// |   13 | start        | S    | v4: u8 1 for TLS · optional u8 1 for TLS if the node offers it     |
+/// |   14 | started      | R    | v4: u8 1 if the node checks credentials · optional u8 1 for TLS    |
 /// |   15 | login        | S    | v4: string user, string password; both empty for none              |
 /// |   16 | logged in    | R    | v4: empty                                                          |
 ///
 /// A sender is a client, not a node. The hello and `start` are plain text even if `storage_port` requires TLS from nodes.
-/// If `start` asks for it, a TLS handshake with `client_encryption_options` follows `started`. The sender then logs in, by
+/// If they agree on it, a TLS handshake with `client_encryption_options` follows `started`. The sender then logs in, by
 /// password or client certificate. Until then [io.helenus.engine.server.bulkload.StreamHandshake] is the only handler: it knows
 /// no table or node, accepts 16 KiB, and waits 15 seconds. A sender that begins with `open` is anonymous, and is refused
 /// if the node requires TLS or authentication. MODIFY on the table is checked at `open`, at `get replicas`, and before

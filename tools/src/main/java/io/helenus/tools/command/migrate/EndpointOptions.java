@@ -75,7 +75,7 @@ final class EndpointOptions {
                         .type(boolean.class)
                         .initialValue(false)
                         .description(
-                                "Use TLS; $"
+                                "Require TLS; $"
                                         + variable("SSL_CERTFILE")
                                         + " or the cqlshrc names the certificates to trust.")
                         .build());

@@ -5,6 +5,7 @@ import io.helenus.shell.ClientSecurity;
 import io.helenus.shell.tls.TlsClient;
 import io.helenus.shell.tls.TlsFailures;
 import io.helenus.shell.tls.TlsOptions;
+import io.helenus.tls.TlsProbe;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -222,7 +223,9 @@ public final class AdminClient {
 
     private Socket secure(Socket socket) throws IOException, AdminFailure {
         TlsOptions options = security.tls();
-        if (options == null) {
+        InetSocketAddress server = (InetSocketAddress) socket.getRemoteSocketAddress();
+        int probeMillis = answerMillis == 0 ? HANDSHAKE_MILLIS : answerMillis;
+        if (options == null || !options.appliesTo(server, TlsProbe.HTTP, probeMillis)) {
             return socket;
         }
         TlsClient client = tls;
@@ -241,7 +244,7 @@ public final class AdminClient {
     }
 
     private String tlsAdvice() {
-        return security.tls() == null ? "; does it require TLS (--ssl)?" : "";
+        return TlsOptions.isRequired(security.tls()) ? "" : "; does it require TLS (--ssl)?";
     }
 
     private AdminFailure connectionFailure(String problem, boolean isLoginRefused) {

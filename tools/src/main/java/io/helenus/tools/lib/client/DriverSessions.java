@@ -1,7 +1,6 @@
 package io.helenus.tools.lib.client;
 
 import com.datastax.oss.driver.api.core.CqlSession;
-import com.datastax.oss.driver.api.core.CqlSessionBuilder;
 import com.datastax.oss.driver.api.core.DriverException;
 import com.datastax.oss.driver.api.core.config.DefaultDriverOption;
 import com.datastax.oss.driver.api.core.config.DriverConfigLoader;
@@ -10,6 +9,8 @@ import com.datastax.oss.driver.internal.core.loadbalancing.DcInferringLoadBalanc
 import io.helenus.shell.ClientSecurity;
 import io.helenus.shell.client.DriverErrors;
 import io.helenus.shell.client.DriverSecurity;
+import io.helenus.shell.client.TlsSessionBuilder;
+import io.helenus.shell.tls.TlsOptions;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -47,11 +48,10 @@ public final class DriverSessions {
         ProgrammaticDriverConfigLoaderBuilder config = config(timeout);
         overrides.accept(config);
         try {
-            CqlSessionBuilder builder =
-                    CqlSession.builder()
-                            .withApplicationName("Helenus tools")
-                            .addContactPoint(node)
-                            .withConfigLoader(config.build());
+            TlsSessionBuilder<?> builder = new TlsSessionBuilder<>();
+            builder.withApplicationName("Helenus tools")
+                    .addContactPoint(node)
+                    .withConfigLoader(config.build());
             DriverSecurity.configure(
                     builder,
                     security.username(),
@@ -62,7 +62,8 @@ public final class DriverSessions {
         } catch (DriverException e) {
             String problem = DriverErrors.securityProblem(e, security.username(), security.tls());
             if (problem == null) {
-                boolean mayNeedTls = security.tls() == null && DriverErrors.wasClosedByServer(e);
+                boolean mayNeedTls =
+                        !TlsOptions.isRequired(security.tls()) && DriverErrors.wasClosedByServer(e);
                 problem =
                         "%s; is a node's port for clients (native_transport_port) there%s?"
                                 .formatted(
@@ -79,11 +80,9 @@ public final class DriverSessions {
     /// @throws IOException with one line that names the bundle and the cause
     public static CqlSession connect(Path bundle, ClientSecurity security, Duration timeout)
             throws IOException {
-        CqlSessionBuilder builder =
-                CqlSession.builder()
-                        .withCloudSecureConnectBundle(
-                                new ByteArrayInputStream(Files.readAllBytes(bundle)))
-                        .withConfigLoader(config(timeout).build());
+        TlsSessionBuilder<?> builder = new TlsSessionBuilder<>();
+        builder.withCloudSecureConnectBundle(new ByteArrayInputStream(Files.readAllBytes(bundle)))
+                .withConfigLoader(config(timeout).build());
         DriverSecurity.configure(
                 builder, security.username(), security.password(), security.tokens(), null);
         try {

@@ -3,6 +3,7 @@ package io.helenus.tools.lib.client;
 import io.helenus.shell.ClientSecurity;
 import io.helenus.shell.ConnectionSettings;
 import io.helenus.shell.PasswordArgument;
+import io.helenus.shell.tls.TlsOptions;
 import java.net.InetSocketAddress;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -46,7 +47,7 @@ public final class LoginOptions {
 
     @Option(
             names = "--ssl",
-            description = "Use TLS; $SSL_CERTFILE or the cqlshrc names the certificates to trust.")
+            description = "Require TLS; $SSL_CERTFILE or the cqlshrc names the certificates to trust.")
     private boolean ssl;
 
     @Option(
@@ -69,7 +70,7 @@ public final class LoginOptions {
     public void adopt(ClientSecurity security) {
         adopted = security;
         username = security.username();
-        ssl = security.tls() != null;
+        ssl = TlsOptions.isRequired(security.tls());
     }
 
     /// The host for a command line without `--host`, perhaps with a port.

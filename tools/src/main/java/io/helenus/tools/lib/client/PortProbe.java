@@ -3,6 +3,7 @@ package io.helenus.tools.lib.client;
 import io.helenus.engine.cluster.messaging.connection.Hello;
 import io.helenus.engine.server.transport.protocol.Protocol;
 import io.helenus.shell.tls.TlsOptions;
+import io.helenus.tls.TlsProbe;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -60,7 +61,9 @@ public final class PortProbe {
             throws IOException {
         try (Socket plain = connect(cql);
                 Socket socket =
-                        tls == null ? plain : tls.load().handshake(plain, cql.getHostString())) {
+                        tls != null && tls.appliesTo(cql, TlsProbe.CQL, TIMEOUT_MILLIS)
+                                ? tls.load().handshake(plain, cql.getHostString())
+                                : plain) {
             socket.getOutputStream().write(OPTIONS);
             DataInputStream in = new DataInputStream(socket.getInputStream());
             byte[] header = in.readNBytes(Protocol.HEADER_BYTES);

@@ -9,13 +9,15 @@ import io.helenus.shell.tls.TlsOptions;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Objects;
+import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /// Opens streaming connections with the user's credentials and TLS settings. Any thread.
 public final class NodeConnector {
     private final ClientSecurity security;
-    private final @Nullable TlsClient tls;
+    private final @Nullable TlsClient tls; // null unless every connection has TLS
+    private final boolean isTlsOptional;
     private final @Nullable InetSocketAddress cqlAddress;
 
     /// @throws IOException if a certificate or key cannot be read
@@ -29,7 +31,8 @@ public final class NodeConnector {
         this.security = security;
         this.cqlAddress = cqlAddress;
         TlsOptions options = security.tls();
-        tls = options == null ? null : options.load();
+        isTlsOptional = options != null && options.use() == TlsOptions.Use.PREFERRED;
+        tls = options == null || isTlsOptional ? null : options.load();
     }
 
     public @Nullable InetSocketAddress cqlAddress() {
@@ -46,12 +49,20 @@ public final class NodeConnector {
             return StreamSender.connect(
                     address,
                     timeoutMillis,
-                    tls == null ? null : tls.newEngine(address),
+                    newEngine(address),
+                    isTlsOptional,
                     Objects.requireNonNullElse(security.username(), ""),
                     security.currentPassword());
         } catch (SSLException e) {
             throw new StreamException(
                     TlsFailures.describe(e, Objects.requireNonNull(security.tls())), e);
         }
+    }
+
+    private @Nullable SSLEngine newEngine(InetSocketAddress node) throws IOException {
+        if (isTlsOptional && !node.getAddress().isLoopbackAddress()) {
+            return Objects.requireNonNull(security.tls()).load().newEngine(node);
+        }
+        return tls == null ? null : tls.newEngine(node);
     }
 }
