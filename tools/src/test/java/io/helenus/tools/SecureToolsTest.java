@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.helenus.engine.Helenus;
 import io.helenus.testing.Reserved;
 import io.helenus.testing.TestAuthority;
+import io.helenus.tls.KeyStoreSource;
 import io.helenus.tools.command.bulk.BulkTool;
 import io.helenus.tools.command.nodetool.NodeTool;
 import io.helenus.tools.command.sql.SqlCommand;
+import io.helenus.tools.lib.settings.LoaderSettings;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -196,6 +198,31 @@ class SecureToolsTest {
                 .failsWith(1, "is for 127.0.0.1, not for localhost");
         bulk("import --table ks.t --input - --host 127.0.0.1:%s --cqlshrc %s", storagePort, other)
                 .failsWith(1, "certificate is not trusted");
+    }
+
+    @Test
+    void tlsOptionsOfCassandrasToolsWorkOrAreRefused() throws IOException {
+        nodetool("-Djavax.net.ssl.trustStorePassword=secret status").failsWith(2, "use --ssl");
+        Path table = Files.createDirectories(folder.resolve("ks/t"));
+        String load =
+                "sstableloader -d 127.0.0.1:%s -u loader -pw wrong-secret %s "
+                        .formatted(node.nativeAddress().orElseThrow().getPort(), table);
+        bulk(load + "-prtcl TLSv1.3").failsWith(2, "accepted_protocols");
+        bulk(load + "-ap com.example.Kerberos").failsWith(2, "is not supported");
+        Path file =
+                Files.writeString(
+                        folder.resolve("cassandra.yaml"),
+                        """
+                        partitioner: RandomPartitioner
+                        stream_throughput_outbound_megabits_per_sec: 8
+                        client_encryption_options: {enabled: true, keystore: absent, truststore: ca.pem}
+                        """);
+        LoaderSettings read = LoaderSettings.read(file);
+        assertThat(read.bytesPerSecond()).isEqualTo(1 << 20);
+        assertThat(read.requiresTls()).isTrue();
+        assertThat(read.trust())
+                .extracting(KeyStoreSource::file)
+                .isEqualTo(folder.resolve("ca.pem"));
     }
 
     @Test

@@ -58,6 +58,8 @@ final class CassandraFile {
         entries.forEach(entry -> translation.written.put(entry.name(), entry));
         entries.forEach(translation::translate);
         translation.countTokens();
+        translation.checkMutationSize("max_mutation_size", "");
+        translation.checkMutationSize("max_mutation_size_in_kb", "KiB");
         translation.checkArchiving();
         new CassandraKeyStores(file, translation.translated, problems, notes).locate();
         return List.copyOf(translation.translated.values());
@@ -184,6 +186,7 @@ final class CassandraFile {
             case SEEDS -> replace(entry, Setting.SEEDS.name(), entry.text());
             case "initial_location_provider" -> useLocationProvider(entry);
             case "listen_interface", "rpc_interface" -> useInterface(entry);
+            case "max_mutation_size", "max_mutation_size_in_kb" -> {} // needs the segment size
             default -> { // a flag that modifies another setting
                 if (!entry.isEmpty() && !booleanOrText(entry.text()).matches("true|false")) {
                     refuse(entry, "must be true or false");
@@ -247,6 +250,34 @@ final class CassandraFile {
             String name = Setting.NUM_TOKENS.name();
             translated.putIfAbsent(name, tokens.with(name, "1"));
         }
+    }
+
+    /// The limit is always half a segment, which is Cassandra's default. A lower one would not be enforced.
+    private void checkMutationSize(String name, String unit) {
+        Entry limit = written.get(name);
+        if (limit == null || limit.isEmpty()) {
+            return;
+        }
+        Entry segment = translated.get(Setting.COMMITLOG_SEGMENT_SIZE.name());
+        SettingValues values = new SettingValues(Machine.ofProcess());
+        try {
+            if (segment != null) {
+                values.put(Setting.COMMITLOG_SEGMENT_SIZE, segment.text(), SettingSource.FILE);
+            }
+            long bytes =
+                    ValueKind.sizes(1, Long.MAX_VALUE, 1)
+                            .reader()
+                            .read(limit.text() + unit, values.machine());
+            if (bytes >= values.get(Setting.COMMITLOG_SEGMENT_SIZE) / 2) {
+                notes.add(
+                        SettingNote.ignored(
+                                name, "a mutation can be half as large as commitlog_segment_size"));
+                return;
+            }
+        } catch (InvalidValueException _) {
+            // The refusal names both settings.
+        }
+        refuse(limit, "must be half of commitlog_segment_size, which sets the limit");
     }
 
     /// Cassandra configures commit log archiving in another file of the same directory.

@@ -4,6 +4,8 @@ import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.query.guardrails.Feature;
 import io.helenus.engine.query.guardrails.GuardrailLimits;
 import io.helenus.engine.query.guardrails.Threshold;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
@@ -14,6 +16,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /// The settings of the guardrails, and their translation to [GuardrailLimits].
@@ -40,6 +43,11 @@ public final class GuardrailSettings {
             ValueKind<Long> kind =
                     switch (threshold) {
                         case COLLECTION_SIZE -> sizes;
+                        case MAXIMUM_TIMESTAMP, MINIMUM_TIMESTAMP ->
+                                new ValueKind<>(
+                                        GuardrailSettings::micros,
+                                        GuardrailSettings::microsText,
+                                        false);
                         case DATA_DISK_USAGE_PERCENTAGE ->
                                 new ValueKind<>(
                                         GuardrailSettings::percentage, String::valueOf, false);
@@ -145,8 +153,28 @@ public final class GuardrailSettings {
     }
 
     /// Cassandra leaves the value out, and its `nodetool` prints `null`.
+    private static boolean isOff(String text) {
+        return text.isEmpty() || text.equals("null") || text.equals("-1");
+    }
+
+    /// Less than a second could refuse the timestamps that the node itself assigns.
+    private static long micros(String text, Machine machine) throws InvalidValueException {
+        return isOff(text)
+                ? Threshold.NONE
+                : TimeUnit.MICROSECONDS.convert(
+                        ValueKind.durations(Duration.ofSeconds(1), Duration.ofDays(36_500))
+                                .reader()
+                                .read(text, machine));
+    }
+
+    private static String microsText(long micros) {
+        return micros == Threshold.NONE
+                ? "-1"
+                : ValueKind.timeText(Duration.of(micros, ChronoUnit.MICROS));
+    }
+
     private static long size(String text, Machine machine) throws InvalidValueException {
-        return text.isEmpty() || text.equals("null") || text.equals("-1")
+        return isOff(text)
                 ? Threshold.NONE
                 : ValueKind.sizes(1, 1L << 50, 1).reader().read(text, machine);
     }

@@ -7,6 +7,7 @@ import io.helenus.engine.node.tables.NodeCatalog;
 import io.helenus.engine.query.plan.ViewWhere;
 import io.helenus.engine.query.processor.FunctionDefinitions;
 import io.helenus.engine.query.value.TimeUuids;
+import io.helenus.engine.schema.options.NodeProtections;
 import io.helenus.engine.server.schema.SchemaService;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.udf.FunctionRuntime;
@@ -34,6 +35,10 @@ record NodeSchema(SchemaService service, FunctionRuntime functions, TimeUuids ti
                         timeUuids,
                         ports::publish,
                         settings.get(Setting.ALLOW_UNSAFE_AGGRESSIVE_SSTABLE_EXPIRATION),
+                        new NodeProtections(
+                                settings.encryption().enabled(),
+                                settings.backupLocation().isPresent()
+                                        && !settings.archive().retention().isZero()),
                         new FunctionDefinitions(
                                 functions,
                                 timeUuids,

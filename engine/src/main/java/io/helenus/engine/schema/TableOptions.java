@@ -11,6 +11,7 @@ import io.helenus.engine.schema.options.ConflictResolution;
 import io.helenus.engine.schema.options.DynamoOption;
 import io.helenus.engine.schema.options.ForeignOptions;
 import io.helenus.engine.schema.options.FormerColumnNames;
+import io.helenus.engine.schema.options.NodeProtections;
 import io.helenus.engine.schema.options.PartitionRateLimit;
 import io.helenus.engine.schema.options.Properties;
 import io.helenus.engine.schema.options.ReadRepair;
@@ -118,8 +119,9 @@ public record TableOptions(
     /// These options, changed by the properties of a `WITH` clause.
     ///
     /// @throws CqlException with Cassandra's message if a property is unknown or invalid
-    public TableOptions with(Properties given, boolean isNewTable, Consumer<String> warnings) {
-        Properties properties = ForeignOptions.ofTable(given, warnings);
+    public TableOptions with(
+            Properties given, boolean isNewTable, NodeProtections node, Consumer<String> warnings) {
+        Properties properties = ForeignOptions.ofTable(given, node, warnings);
         properties.requireKnown(STATEMENT_NAMES);
         for (String name : OBSOLETE) {
             if (properties.has(name)) {

@@ -118,6 +118,8 @@ class CassandraFileTest {
                     auto_snapshot_ttl: ~ | auto_snapshot_ttl | 0s
                     broadcast_address: "" | broadcast_address | 127.0.0.1
                     audit_logging_options: {excluded_keyspaces: ""} | audit_logging_options.excluded_keyspaces | ''
+                    minimum_timestamp_fail_threshold: 86400s | minimum_timestamp_fail_threshold | 1d
+                    maximum_timestamp_fail_threshold: | maximum_timestamp_fail_threshold | -1
                     initial_token: 42 | num_tokens | 1
                     tombstone_failure_threshold: 1_000_000 | tombstone_failure_threshold | 1000000
                     request_timeout_in_ms: 20_000 | request_timeout | 20s
@@ -145,6 +147,12 @@ class CassandraFileTest {
                     cdc_enabled: yes | cdc_enabled is 'yes', must be false: Helenus has no change data capture
                     snapshot_before_compaction: true | must be false
                     startup_checks: {check_data_resurrection: {enabled: true}} | must be false
+                    column_value_size_fail_threshold: 1MiB | must be empty: Helenus does not have this guardrail
+                    inter_dc_stream_throughput_outbound: 5MiB/s | stream_throughput_outbound is the one limit
+                    jmx_server_options: {enabled: true, authenticate: true} | there is no JMX
+                    max_mutation_size: 1MiB | must be half of commitlog_segment_size
+                    max_mutation_size_in_kb: 16384\\ncommitlog_segment_size_in_mb: 64 | must be half of commitlog_segment_size
+                    maximum_timestamp_warn_threshold: 2h\\nmaximum_timestamp_fail_threshold: 1h | must be at most
                     default_keyspace_rf: 3 | must be 1
                     user_timestamps_enabled: false | cannot enforce this restriction
                     table_properties_disallowed: [gc_grace_seconds] | must be empty
@@ -243,6 +251,11 @@ class CassandraFileTest {
                 "thrift_framed_transport_size_in_mb: 15",
                 "thrift_prepared_statements_cache_size_mb:",
                 "request_scheduler: org.apache.cassandra.scheduler.NoScheduler",
+                "batchlog_replay_throttle_in_kb: 1024",
+                "batchlog_replay_throttle: 1024KiB",
+                "replica_filtering_protection: {cached_rows_warn_threshold: 2000, cached_rows_fail_threshold: 32000}",
+                "partition_tombstones_fail_threshold: -1",
+                "max_mutation_size_in_kb: 16384",
                 "triggers_policy: enabled",
                 "accord: {enabled: true}"
             })

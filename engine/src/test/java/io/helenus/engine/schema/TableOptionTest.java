@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.helenus.engine.schema.options.DictionaryTraining;
+import io.helenus.engine.schema.options.NodeProtections;
 import io.helenus.engine.schema.options.Properties;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -102,7 +103,8 @@ final class TableOptionTest {
     }
 
     private static TableOptions with(Map<String, Object> properties) {
-        return TableOptions.DEFAULT.with(Properties.ofStored(properties), true, _ -> {});
+        return TableOptions.DEFAULT.with(
+                Properties.ofStored(properties), true, NodeProtections.ALL, _ -> {});
     }
 
     private static String manualRow(TableOption<?> option) {

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -92,9 +94,18 @@ class ContinuousBackupsTest {
                 "UpdateTable",
                 "'StreamSpecification':{'StreamEnabled':true,'StreamViewType':'KEYS_ONLY'}");
         table.ok("UpdateTable", "'DeletionProtectionEnabled':true");
-        table.ok(
-                "UpdateTable",
-                "'OnDemandThroughput':{'MaxReadRequestUnits':5,'MaxWriteRequestUnits':6}");
+        // Release 1.3 stored these protections without providing them.
+        String stored =
+                table.cql("DESCRIBE TABLE dynamodb.\"prod-orders\"")
+                        .rows()
+                        .toString()
+                        .replace("''", "'");
+        Matcher option = Pattern.compile("dynamodb = \\{[^}]*").matcher(stored);
+        assertThat(option.find()).as(stored).isTrue();
+        table.cql(
+                "ALTER TABLE dynamodb.\"prod-orders\" WITH "
+                        + option.group()
+                        + ", 'max_reads': '5', 'kms_key': 'alias/cards'}");
         table.ok(
                 "UpdateTimeToLive",
                 "'TimeToLiveSpecification':{'Enabled':true,'AttributeName':'e'}");
@@ -105,31 +116,33 @@ class ContinuousBackupsTest {
                                 "same-orders",
                                 LATEST
                                         + ",'OnDemandThroughputOverride':{'MaxWriteRequestUnits':9}"))
-                .isEmpty();
+                .contains("OnDemandThroughput is not supported");
+        assertThat(
+                        restore(
+                                table,
+                                "same-orders",
+                                LATEST + ",'SSESpecificationOverride':{'Enabled':true}"))
+                .contains("does not encrypt");
+        assertThat(restore(table, "same-orders", LATEST)).isEmpty();
+        assertThat(table.described()).doesNotContain("MaxRead", "SSEDescription");
         table.ok("UpdateTable", "'DeletionProtectionEnabled':false");
         TableFixture same = new TableFixture(node, "same-orders");
         assertThat(same.described())
-                .contains(
-                        "IndexName=local",
-                        "IndexName=by-g",
-                        "[z, a]",
-                        "MaxReadRequestUnits=5",
-                        "MaxWriteRequestUnits=9",
-                        "ProtectionEnabled=false")
-                .doesNotContain("Stream");
+                .contains("IndexName=local", "IndexName=by-g", "[z, a]", "ProtectionEnabled=false")
+                .doesNotContain("Stream", "MaxRead", "SSEDescription");
         assertThat(same.ok("DescribeTimeToLive", "").toString()).contains("DISABLED");
 
         String overrides =
                 """
                 ,'BillingModeOverride':'PROVISIONED','ProvisionedThroughputOverride':{'ReadCapacityUnits':1,'WriteCapacityUnits':2},
-                'SSESpecificationOverride':{'Enabled':true},'LocalSecondaryIndexOverride':[],
+                'SSESpecificationOverride':{'Enabled':false},'LocalSecondaryIndexOverride':[],
                 'GlobalSecondaryIndexOverride':[{'IndexName':'by-g','KeySchema':[g:HASH],
                   'Projection':{'ProjectionType':'INCLUDE','NonKeyAttributes':['a','z']},
                   'ProvisionedThroughput':{'ReadCapacityUnits':3,'WriteCapacityUnits':4}}]
                 """;
         assertThat(restore(table, "other-orders", LATEST + overrides)).isEmpty();
         assertThat(new TableFixture(node, "other-orders").described())
-                .contains("WriteCapacityUnits=2", "WriteCapacityUnits=4", "SSEType=KMS")
+                .contains("WriteCapacityUnits=2", "WriteCapacityUnits=4")
                 .doesNotContain("IndexName=local", "PAY_PER_REQUEST", "MaxRead");
     }
 

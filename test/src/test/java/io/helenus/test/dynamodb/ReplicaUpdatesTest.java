@@ -30,6 +30,7 @@ class ReplicaUpdatesTest {
         'ReplicaUpdates':[{'Create':{'RegionName':'west'}}]        | 'datacenter1': 1, 'west': 3}
         'ReplicaUpdates':[{'Delete':{'RegionName':'west'}}]        | without these replicas: [west]
         'ReplicaUpdates':[{'Update':{'RegionName':'west'}}]        | without these replicas: [west]
+        'ReplicaUpdates':[{'Disassociate':{'RegionName':'west'}}] | Disassociate is not supported
         'ReplicaUpdates':[{'Create':{'RegionName':'west','KMSMasterKeyId':'k'}}] | same settings in all regions
         'ReplicaUpdates':[{'Create':{'RegionName':'a'}},{'Delete':{'RegionName':'a'}}] | more than one action for region a
         'MultiRegionConsistency':'EVENTUAL'                        | needs a replica in another region

@@ -5,11 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -40,6 +44,9 @@ class TableOperationsTest {
                     p:S | p:HASH | ,'ProvisionedThroughput':{}                     | 2 validation errors
                     p:S | p:HASH | ,'StreamSpecification':{'StreamEnabled':true}   | UpdateViewType is required
                     p:S | p:HASH | ,'OnDemandThroughput':{'MaxReadRequestUnits':0} | outside of valid range
+                    p:S | p:HASH | ,'OnDemandThroughput':{'MaxReadRequestUnits':5} | MaxReadRequestUnits of OnDemandThroughput is not supported
+                    p:S | p:HASH | ,'GlobalSecondaryIndexes':[{'IndexName':'idx','KeySchema':[p:HASH],'Projection':{'ProjectionType':'ALL'},'OnDemandThroughput':{'MaxWriteRequestUnits':5}}] | requests_per_second
+                    p:S | p:HASH | ,'SSESpecification':{'Enabled':true}            | does not encrypt data at rest
                     p:S | p:HASH | ,'Tags':[{'Key':'aws:a','Value':''}]            | cannot be prefixed with aws:
                     p:S | p:HASH | ,'ResourcePolicy':'{}'                          | ResourcePolicy is not supported
                     p:S | p:HASH | ,'GlobalSecondaryIndexes':[{'IndexName':'idx','KeySchema':[p:HASH],'Projection':{'ProjectionType':'INCLUDE'}}] | NonKeyAttributes is not specified
@@ -138,10 +145,14 @@ class TableOperationsTest {
         String stream = table.described("LatestStreamArn");
         table.ok("UpdateTable", "'StreamSpecification':{'StreamEnabled':false}");
         table.ok("UpdateTable", "'TableClass':'STANDARD_INFREQUENT_ACCESS'");
-        table.ok("UpdateTable", "'SSESpecification':{'Enabled':true}");
+        table.ok("UpdateTable", "'OnDemandThroughput':{'MaxReadRequestUnits':-1}");
+        assertThat(table.error("UpdateTable", "'SSESpecification':{'Enabled':true}"))
+                .contains("does not encrypt");
+        assertThat(table.error("UpdateTable", "'DisassociationProtectionEnabled':true"))
+                .contains("DisassociationProtectionEnabled is not supported");
         assertThat(table.described())
-                .contains(stream, "INFREQUENT_ACCESS, LastUpdateDateTime=", "SSEType=KMS")
-                .doesNotContain("StreamSpecification");
+                .contains(stream, "INFREQUENT_ACCESS, LastUpdateDateTime=")
+                .doesNotContain("StreamSpecification", "SSEDescription");
 
         table.ok("UpdateTable", "'DeletionProtectionEnabled':true");
         assertThat(table.error("DeleteTable", "")).contains("protected against deletion");
@@ -153,6 +164,31 @@ class TableOperationsTest {
         }
         table.ok("UpdateTable", "'DeletionProtectionEnabled':false");
         table.ok("DeleteTable", "");
+    }
+
+    @Test
+    void encryptionIsThatOfTheNode(@TempDir Path directory) throws IOException {
+        Path key = directory.resolve("key");
+        Files.createFile(
+                key,
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        Files.writeString(key, "0123456789abcdef".repeat(4));
+        String section = "transparent_data_encryption_options.";
+        try (DynamoNode encrypted =
+                new DynamoNode(
+                        Map.of(
+                                section + "enabled",
+                                "true",
+                                section + "key_file",
+                                key.toString()))) {
+            TableFixture table = new TableFixture(encrypted, "cards").create();
+            String request =
+                    "'SSESpecification':{'Enabled':true,'SSEType':'KMS','KMSMasterKeyId':'alias/%s'}";
+            assertThat(table.error("UpdateTable", request.formatted("cards")))
+                    .contains("KMSMasterKeyId is not supported");
+            table.ok("UpdateTable", request.formatted("aws/dynamodb"));
+            assertThat(table.described()).contains("SSEType=AES256").doesNotContain("KMS");
+        }
     }
 
     @Test

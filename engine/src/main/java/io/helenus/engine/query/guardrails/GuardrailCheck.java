@@ -82,6 +82,29 @@ public final class GuardrailCheck {
         }
     }
 
+    /// Checks how far the timestamp of a write is from the node's clock. All times are microseconds.
+    public void timestamp(String table, long timestamp, long now) {
+        Threshold guardrail =
+                timestamp > now ? Threshold.MAXIMUM_TIMESTAMP : Threshold.MINIMUM_TIMESTAMP;
+        GuardrailLimits.Bounds bounds = limits.thresholds().get(guardrail);
+        if (bounds == null) {
+            return;
+        }
+        int sign = timestamp > now ? 1 : -1;
+        long difference = sign * (timestamp - now);
+        long distance = difference < 0 ? Long.MAX_VALUE : difference; // it has overflowed
+        if (guardrail.isViolated(distance, bounds.fail())) {
+            throw failure(
+                    guardrail.title(),
+                    guardrail.message(true, table, timestamp, now + sign * bounds.fail()));
+        }
+        if (guardrail.isViolated(distance, bounds.warn())) {
+            warn(
+                    guardrail.title(),
+                    guardrail.message(false, table, timestamp, now + sign * bounds.warn()));
+        }
+    }
+
     public void readAt(ConsistencyLevel level) {
         level("read", limits.reads(), level);
     }

@@ -41,6 +41,12 @@ public enum Threshold {
     COLLECTION_SIZE(
             "Detected collection %s of size %s, this exceeds the warning threshold of %s.",
             "Detected collection %s of size %s, this exceeds the failure threshold of %s."),
+    MAXIMUM_TIMESTAMP(
+            "The modification to table %s has a timestamp %s after the maximum allowable warning threshold %s",
+            "The modification to table %s has a timestamp %s after the maximum allowable failure threshold %s"),
+    MINIMUM_TIMESTAMP(
+            "The modification to table %s has a timestamp %s before the minimum allowable warning threshold %s",
+            "The modification to table %s has a timestamp %s before the minimum allowable failure threshold %s"),
     DATA_DISK_USAGE_PERCENTAGE(
             "Replica disk usage exceeds warning threshold",
             "Write request failed because disk usage exceeds failure threshold");

@@ -13,7 +13,8 @@
 /// statements on different nodes cannot exceed a limit together. Nothing here is stored or sent to other nodes.
 ///
 /// `page_size` does not apply if the `LIMIT` is within it. `collection_size` counts 20 bytes per cell.
-/// `allow_filtering_enabled` is checked on execution.
+/// `allow_filtering_enabled` is checked on execution. Unlike Cassandra's, the timestamp guardrails also check the timestamp
+/// that a driver sends with a request.
 @NullMarked
 package io.helenus.engine.query.guardrails;
 

@@ -353,7 +353,7 @@ public final class ModificationPlan {
     private void setTimes(
             Workspace workspace, long requestTimestamp, long nowSeconds, WriteTimes times) {
         times.set(
-                WriteTimes.timestamp(timestamp, workspace, requestTimestamp),
+                WriteTimes.timestamp(timestamp, workspace, requestTimestamp, table),
                 ttl(workspace),
                 nowSeconds,
                 isTransactional);

@@ -5,6 +5,7 @@ import io.helenus.engine.query.plan.Workspace;
 import io.helenus.engine.query.term.ValueTerm;
 import io.helenus.engine.query.value.Slice;
 import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.schema.options.ConflictResolution;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -58,8 +59,26 @@ public final class WriteTimes {
         writeId = ByteWriter.getLong(id.array(), id.offset());
     }
 
-    /// Evaluates `USING TIMESTAMP`.
+    /// Evaluates `USING TIMESTAMP`, and applies the guardrails to the result.
     static long timestamp(
+            @Nullable ValueTerm term,
+            Workspace workspace,
+            long requestTimestamp,
+            TableSchema table) {
+        long timestamp = evaluate(term, workspace, requestTimestamp);
+        // Counters and siblings do not use the timestamp of the request.
+        if (workspace.guardrails != null
+                && (term != null
+                        || (!table.isCounter()
+                                && table.options().conflictResolution()
+                                        == ConflictResolution.TIMESTAMP))) {
+            workspace.guardrails.timestamp(
+                    table.name(), timestamp, workspace.evaluation.timestampMicros());
+        }
+        return timestamp;
+    }
+
+    private static long evaluate(
             @Nullable ValueTerm timestamp, Workspace workspace, long requestTimestamp) {
         if (timestamp == null) {
             return requestTimestamp;

@@ -326,7 +326,8 @@ record AlterTableDdl(Schema schema, DdlContext context, Consumer<String> warning
 
     private SchemaTransformation options(
             KeyspaceSchema keyspace, TableSchema table, Properties properties) {
-        TableOptions options = table.options().with(properties, false, warnings);
+        TableOptions options =
+                table.options().with(properties, false, context.protections(), warnings);
         if (!options.compaction().equals(table.options().compaction())) {
             context.requireAllowed(options.compaction());
         }

@@ -129,7 +129,7 @@ record CopyTableDdl(
                         .withTransactionalMode(original.transactionalMode().target())
                         .withoutOriginalName()
                         .withFormerColumnNames(FormerColumnNames.NONE)
-                        .with(properties, false, warnings);
+                        .with(properties, false, context.protections(), warnings);
         context.requireAllowed(options.compaction());
         DdlChecks.requireNoCounterTtl(source, options);
         return options;

@@ -73,7 +73,8 @@ final class CreateTableDdl {
             throw alreadyExists(keyspace, name);
         }
         Properties properties = Properties.of(create.properties());
-        TableOptions options = TableOptions.DEFAULT.with(properties, true, warnings);
+        TableOptions options =
+                TableOptions.DEFAULT.with(properties, true, context.protections(), warnings);
         context.requireAllowed(options.compaction());
         resolveTypes(into);
         checkPrimaryKey(primaryKey);

@@ -6,6 +6,7 @@ import io.helenus.engine.schema.ReplicationParams;
 import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.schema.options.CompactionParams;
+import io.helenus.engine.schema.options.NodeProtections;
 import io.helenus.engine.util.clock.WallClock;
 import java.util.Collections;
 import java.util.Map;
@@ -28,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 /// @param featureLevel of the cluster
 /// @param readBy the replication that a keyspace's reads use, which is the previous one until a change has streamed the data
 /// @param suitableFactor from a datacenter's number of nodes, the factor of a keyspace that is created without options
+/// @param protections of the node that validates the statement
 public record DdlContext(
         Map<String, Integer> nodesByDatacenter,
         int defaultReplicationFactor,
@@ -38,7 +40,8 @@ public record DdlContext(
         ViewSupport views,
         int featureLevel,
         Function<KeyspaceSchema, ReplicationParams> readBy,
-        IntUnaryOperator suitableFactor) {
+        IntUnaryOperator suitableFactor,
+        NodeProtections protections) {
     /// The smallest factor at which QUORUM survives the loss of a node.
     private static final int USUAL_FACTOR = 3;
 
@@ -69,7 +72,8 @@ public record DdlContext(
                 views,
                 Integer.MAX_VALUE,
                 KeyspaceSchema::replication,
-                DdlContext::usualFactor);
+                DdlContext::usualFactor,
+                NodeProtections.ALL);
     }
 
     /// The replication factor that suits a datacenter, if no guardrail asks for another.

@@ -80,7 +80,8 @@ record ViewDdl(Schema schema, DdlContext context, Consumer<String> warnings) {
             restrictPartitionKey(base, conditions);
         }
         columns.takeWhere(conditions);
-        TableOptions options = TableOptions.DEFAULT.with(properties, true, warnings);
+        TableOptions options =
+                TableOptions.DEFAULT.with(properties, true, context.protections(), warnings);
         context.requireAllowed(options.compaction());
         if (options.defaultTimeToLive() > 0) {
             throw CqlException.invalid(
@@ -150,7 +151,8 @@ record ViewDdl(Schema schema, DdlContext context, Consumer<String> warnings) {
             return null;
         }
         Properties properties = Properties.of(alter.properties());
-        TableOptions options = view.options().with(properties, false, warnings);
+        TableOptions options =
+                view.options().with(properties, false, context.protections(), warnings);
         if (properties.uuid(TableOptions.ID) != null) {
             throw CqlException.config("Cannot alter table id.");
         }

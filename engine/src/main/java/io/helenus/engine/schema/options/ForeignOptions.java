@@ -1,19 +1,25 @@
 package io.helenus.engine.schema.options;
 
 import io.helenus.cql.ast.Property;
+import io.helenus.engine.error.CqlException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /// Translates the options in schema dumps of ScyllaDB, DSE and Amazon Keyspaces, with a warning for each one that it
-/// removes or replaces. It knows exact names only, so a misspelt option still fails validation.
+/// removes or replaces. It knows exact names only, so a misspelt option still fails validation. An option that asks
+/// for a protection is refused, unless the node provides it.
 public final class ForeignOptions {
     private static final String CLASS = "class";
     private static final String AMAZON = "com.amazonaws.cassandra.";
-    private static final String NOT_ENCRYPTED =
-            " Data is encrypted only if the nodes have encryption at rest enabled.";
+    private static final String ENCRYPTION = "scylla_encryption_options";
+    private static final String KEY_PROVIDER = "key_provider";
+    private static final String CUSTOM = "custom_properties";
+    private static final String ENCRYPTED_BY_NODES =
+            " The nodes encrypt all tables with their own key.";
     private static final int AMAZON_REPLICAS = 3;
 
     private static final List<String> OF_KEYSPACE =
@@ -26,7 +32,7 @@ public final class ForeignOptions {
                     "in_memory",
                     "scylla_tags");
     private static final List<String> OF_OTHER_TABLE =
-            List.of("nodesync", "custom_properties", "autoscaling_settings", "tags");
+            List.of("nodesync", CUSTOM, "autoscaling_settings", "tags");
 
     /// The configurations in Cassandra's own `cassandra.yaml`.
     private static final Set<String> MEMTABLES = Set.of("trie", "skiplist");
@@ -68,7 +74,7 @@ public final class ForeignOptions {
                     "cipher_algorithm",
                     "secret_key_strength",
                     "system_key_file",
-                    "key_provider",
+                    KEY_PROVIDER,
                     "kmip_host");
 
     private final Properties properties;
@@ -83,17 +89,25 @@ public final class ForeignOptions {
     public static Properties ofKeyspace(
             Properties given, Map<String, Integer> nodes, Consumer<String> warnings) {
         ForeignOptions options = new ForeignOptions(given, warnings);
+        if (!given.entries("storage").getOrDefault("type", "LOCAL").equalsIgnoreCase("LOCAL")) {
+            throw refusal(
+                    "storage",
+                    "data is on the nodes' disks; see the table option cold_storage, and backup_location");
+        }
         options.ignore("Keyspace", OF_KEYSPACE, "");
         options.countRacks();
         options.edit("replication", map -> options.replication(map, nodes));
         return options.properties;
     }
 
-    public static Properties ofTable(Properties given, Consumer<String> warnings) {
+    public static Properties ofTable(
+            Properties given, NodeProtections node, Consumer<String> warnings) {
+        requireProvided(given, node);
         ForeignOptions options = new ForeignOptions(given, warnings);
         options.ignore("Table", OF_SCYLLA_TABLE, "");
         options.ignore("Table", OF_OTHER_TABLE, "");
-        options.ignore("Table", List.of("scylla_encryption_options"), NOT_ENCRYPTED);
+        options.ignore(
+                "Table", List.of(ENCRYPTION), node.encryptsAtRest() ? ENCRYPTED_BY_NODES : "");
         if (given.isText("memtable")
                 ? MEMTABLES.contains(given.text("memtable"))
                 : given.isEmptyMap("memtable")) {
@@ -107,6 +121,84 @@ public final class ForeignOptions {
         options.edit("compression", options::compression);
         options.edit(TombstoneGc.OPTION, options::tombstoneGc);
         return options.properties;
+    }
+
+    /// The names of all options and sub-options that are removed.
+    public static List<String> ignoredNames() {
+        return Stream.concat(
+                        STRATEGIES.values().stream(),
+                        Stream.of(
+                                OF_KEYSPACE,
+                                OF_SCYLLA_TABLE,
+                                OF_OTHER_TABLE,
+                                OF_COMPACTION,
+                                OF_ENCRYPTOR,
+                                List.of(ENCRYPTION)))
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    private static void requireProvided(Properties given, NodeProtections node) {
+        Map<String, String> scylla = given.entries(ENCRYPTION);
+        boolean isOff =
+                !given.has(ENCRYPTION)
+                        || given.isEmptyMap(ENCRYPTION)
+                        || "none".equalsIgnoreCase(scylla.get(KEY_PROVIDER));
+        if (!isOff) {
+            requireEncryption(ENCRYPTION, scylla, node);
+        }
+        Map<String, String> compression = given.entries("compression");
+        String compressor =
+                className(compression, classKey(compression), CompressionParams.PACKAGE);
+        if (isEncryptor(compressor)) {
+            requireEncryption(compressor, compression, node);
+        }
+        if (given.isText("synchronous_updates") && given.bool("synchronous_updates", false)) {
+            throw refusal(
+                    "synchronous_updates",
+                    "a write does not wait for its views; read the base table or an index instead");
+        }
+        // Amazon's dumps name its own key for every table, so that value asks for nothing.
+        if (hasCustom(given, "encryption_specification", "CUSTOMER_MANAGED_KMS_KEY")) {
+            throw refusal("encryption_specification", NodeProtections.NO_TABLE_KEYS);
+        }
+        if (hasCustom(given, "point_in_time_recovery", "enabled") && !node.archives()) {
+            throw refusal(
+                    "point_in_time_recovery",
+                    "this node keeps no archive; set backup_location and archive_retention on every node");
+        }
+    }
+
+    private static void requireEncryption(
+            String option, Map<String, String> map, NodeProtections node) {
+        if (map.getOrDefault(KEY_PROVIDER, "").matches("(?i).*(kmip|kms|gcp|azure).*")) {
+            throw refusal(option + " with " + map.get(KEY_PROVIDER), NodeProtections.NO_TABLE_KEYS);
+        } else if (!node.encryptsAtRest()) {
+            throw refusal(option, NodeProtections.NOT_ENCRYPTED);
+        }
+    }
+
+    /// Whether a map within Amazon's `custom_properties` has this value.
+    private static boolean hasCustom(Properties given, String name, String value) {
+        return given.members(CUSTOM).stream()
+                .filter(member -> member.key().text().equalsIgnoreCase(name))
+                .anyMatch(member ->
+                        member.value() instanceof Property.MapValue(var entries)
+                                && entries.stream()
+                                        .anyMatch(entry ->
+                                                entry.value().text().equalsIgnoreCase(value)));
+    }
+
+    private static CqlException refusal(String option, String reason) {
+        return CqlException.config("Cannot provide %s: %s".formatted(option, reason));
+    }
+
+    private static String classKey(Map<String, String> compression) {
+        return compression.containsKey(CLASS) ? CLASS : "sstable_compression";
+    }
+
+    private static boolean isEncryptor(String compressor) {
+        return compressor.startsWith("Encrypt") && COMPRESSORS.containsKey(compressor);
     }
 
     /// Whether the options of a table or view are spelt as ScyllaDB's `DESCRIBE` prints them.
@@ -207,12 +299,12 @@ public final class ForeignOptions {
     }
 
     private void compression(Map<String, String> map) {
-        String key = map.containsKey(CLASS) ? CLASS : "sstable_compression";
+        String key = classKey(map);
         String name = className(map, key, CompressionParams.PACKAGE);
         String replacement = COMPRESSORS.get(name);
         if (replacement != null) {
-            boolean encrypts = name.startsWith("Encrypt");
-            replace(map, key, replacement, encrypts ? NOT_ENCRYPTED : "");
+            boolean encrypts = isEncryptor(name);
+            replace(map, key, replacement, encrypts ? ENCRYPTED_BY_NODES : "");
             ignoreIn("compression", map, encrypts ? OF_ENCRYPTOR : List.of());
         }
     }

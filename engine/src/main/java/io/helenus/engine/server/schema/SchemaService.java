@@ -24,6 +24,7 @@ import io.helenus.engine.schema.ddl.DdlContext;
 import io.helenus.engine.schema.ddl.DdlPlan;
 import io.helenus.engine.schema.ddl.FunctionSupport;
 import io.helenus.engine.schema.ddl.ViewSupport;
+import io.helenus.engine.schema.options.NodeProtections;
 import io.helenus.engine.schema.system.SystemSchema;
 import io.helenus.engine.server.transport.EventSink;
 import io.helenus.engine.server.transport.ServerEvent;
@@ -66,6 +67,7 @@ public final class SchemaService implements SchemaAuthority, SchemaListener {
     private final WallClock wallMicros;
     private final Supplier<UUID> tableIds;
     private final boolean allowUnsafeExpiration;
+    private final NodeProtections protections;
     private final FunctionSupport functions;
     private final ViewSupport views;
 
@@ -80,6 +82,7 @@ public final class SchemaService implements SchemaAuthority, SchemaListener {
             WallClock wallMicros,
             Supplier<UUID> tableIds,
             boolean allowUnsafeExpiration,
+            NodeProtections protections,
             FunctionSupport functions,
             ViewSupport views) {
         this.functions = functions;
@@ -97,6 +100,11 @@ public final class SchemaService implements SchemaAuthority, SchemaListener {
         this.wallMicros = wallMicros;
         this.tableIds = tableIds;
         this.allowUnsafeExpiration = allowUnsafeExpiration;
+        this.protections = protections;
+    }
+
+    public NodeProtections protections() {
+        return protections;
     }
 
     /// Opens all tables of the schema.
@@ -109,6 +117,7 @@ public final class SchemaService implements SchemaAuthority, SchemaListener {
             TimeUuids uuids,
             EventSink events,
             boolean allowUnsafeExpiration,
+            NodeProtections protections,
             FunctionSupport functions,
             ViewSupport views)
             throws IOException {
@@ -120,6 +129,7 @@ public final class SchemaService implements SchemaAuthority, SchemaListener {
                         wallMicros,
                         () -> new UUID(uuids.nextMostSignificant(), uuids.leastSignificant()),
                         allowUnsafeExpiration,
+                        protections,
                         functions,
                         views);
         tables.openAll(schema.current());
@@ -316,7 +326,8 @@ public final class SchemaService implements SchemaAuthority, SchemaListener {
                             views.withCallCheck(author.callCheck()),
                             state.featureLevel(),
                             state::readBy,
-                            this::suitableFactor);
+                            this::suitableFactor,
+                            protections);
             Schema schema = state.schema();
             author.authorization().accept(schema);
             DdlPlan made = planner.apply(schema, context);

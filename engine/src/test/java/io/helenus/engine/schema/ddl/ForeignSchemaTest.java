@@ -1,8 +1,16 @@
 package io.helenus.engine.schema.ddl;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
+import io.helenus.cql.CqlParser;
+import io.helenus.cql.ast.SchemaStatement;
+import io.helenus.engine.schema.TableOptions;
+import io.helenus.engine.schema.options.NodeProtections;
+import io.helenus.engine.schema.options.Properties;
 import java.util.List;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -80,6 +88,54 @@ final class ForeignSchemaTest {
         assertThat(session.run(TABLE + options).getLast()).startsWith("ERROR").contains(error);
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            textBlock =
+                    """
+                    scylla_encryption_options = {'cipher_algorithm': 'AES'} | false | transparent_data_encryption_options
+                    scylla_encryption_options = {'cipher_algorithm': 'AES'} | true |
+                    scylla_encryption_options = {'key_provider': 'none'} | false |
+                    scylla_encryption_options = {'key_provider': 'KmsKeyProviderFactory'} | true | key_command
+                    compression = {'class': 'Encryptor'} | false | does not encrypt
+                    compression = {'sstable_compression': 'EncryptingLZ4Compressor'} | false | does not encrypt
+                    compression = {'class': 'Encryptor', 'key_provider': 'KmipKeyProviderFactory'} | true | key_command
+                    synchronous_updates = true | true | does not wait for its views
+                    custom_properties = {'encryption_specification': {'encryption_type': 'AWS_OWNED_KMS_KEY'}} | false |
+                    custom_properties = {'encryption_specification': {'encryption_type': 'CUSTOMER_MANAGED_KMS_KEY'}} | true | key_command
+                    custom_properties = {'point_in_time_recovery': {'status': 'disabled'}} | false |
+                    custom_properties = {'point_in_time_recovery': {'status': 'enabled'}} | false | backup_location
+                    custom_properties = {'point_in_time_recovery': {'status': 'enabled'}} | true |
+                    """)
+    void aProtectionIsProvidedOrRefused(
+            String options, boolean isProvided, @Nullable String advice) {
+        var statement = (SchemaStatement.CreateTable) CqlParser.parse(TABLE + options);
+        ThrowingCallable apply =
+                () ->
+                        TableOptions.DEFAULT.with(
+                                Properties.of(statement.properties()),
+                                true,
+                                new NodeProtections(isProvided, isProvided),
+                                _ -> {});
+        if (advice == null) {
+            assertThatCode(apply).doesNotThrowAnyException();
+        } else {
+            assertThatCode(apply)
+                    .hasMessageStartingWith("Cannot provide ")
+                    .hasMessageContaining(advice);
+        }
+    }
+
+    @Test
+    void aKeyspaceCannotLiveInAnObjectStore() {
+        String create =
+                "CREATE KEYSPACE other WITH replication = {'class': 'SimpleStrategy'} AND storage = ";
+        assertThat(session.run(create + "{'type': 'S3'}").getLast())
+                .contains("Cannot provide storage");
+        assertThat(session.run(create + "{'type': 'LOCAL'}").getLast()).doesNotStartWith("ERROR");
+    }
+
     @Test
     void scyllaPrintsLocalIndexesShorterViewsAndCdcLogs() {
         assertCreated(TABLE + "cdc = {'delta': 'full', 'enabled': 'true'}", 0);
@@ -87,7 +143,7 @@ final class ForeignSchemaTest {
         assertThat(session.run("CREATE INDEX ON ks.t((v), k)").getLast())
                 .contains("must name its partition key (k)");
         assertCreated(
-                "CREATE MATERIALIZED VIEW ks.m AS SELECT v, k FROM ks.t WHERE v IS NOT null PRIMARY KEY (v, k) WITH synchronous_updates = true",
+                "CREATE MATERIALIZED VIEW ks.m AS SELECT v, k FROM ks.t WHERE v IS NOT null PRIMARY KEY (v, k) WITH synchronous_updates = false",
                 2);
         assertThat(session.run("ALTER TABLE ks.t_scylla_cdc_log WITH comment = ''"))
                 .hasSize(2)

@@ -1,5 +1,6 @@
 package io.helenus.tools.command.bulk;
 
+import io.helenus.engine.config.SettingsException;
 import io.helenus.engine.storage.files.NioStorageFiles;
 import io.helenus.shell.ClientSecurity;
 import io.helenus.shell.ConnectionSettings;
@@ -7,6 +8,7 @@ import io.helenus.shell.PasswordArgument;
 import io.helenus.shell.options.ShellOptions.InvalidOptionException;
 import io.helenus.shell.tls.KeyStorePasswords;
 import io.helenus.shell.tls.TlsOptions;
+import io.helenus.tls.KeyStoreSource;
 import io.helenus.tools.lib.cassandra.SourceScanner;
 import io.helenus.tools.lib.cassandra.SourceTable;
 import io.helenus.tools.lib.cassandra.TableName;
@@ -15,6 +17,7 @@ import io.helenus.tools.lib.client.CqlContact;
 import io.helenus.tools.lib.input.BulkFailure;
 import io.helenus.tools.lib.load.LoadSettings;
 import io.helenus.tools.lib.load.NodeConnector;
+import io.helenus.tools.lib.settings.LoaderSettings;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -154,6 +157,41 @@ final class SstableLoaderCommand extends BulkAction {
             description = "Its password (default: cassandra).")
     private @Nullable String keyStorePassword;
 
+    @Option(
+            names = {"-f", "--conf-path"},
+            paramLabel = "FILE",
+            description =
+                    "Take client_encryption_options and stream_throughput_outbound from this cassandra.yaml.")
+    private @Nullable Path settingsFile;
+
+    /// Further limits in MiB per second: Helenus streams in one way.
+    @Option(
+            names = {"--entire-sstable-throttle-mib", "--entire-sstable-inter-dc-throttle-mib"},
+            hidden = true)
+    private List<Double> otherThrottlesMib = new ArrayList<>();
+
+    @Option(
+            names = {"-ap", "--auth-provider"},
+            hidden = true)
+    void requirePasswordLogin(String provider) {
+        if (!provider.endsWith("PlainTextAuthProvider")) {
+            throw usage(
+                    "--auth-provider %s is not supported; log in with -u and -pw, or with -ks"
+                            .formatted(provider));
+        }
+    }
+
+    @Option(
+            names = {"-prtcl", "--ssl-protocol", "-ciphers", "--ssl-ciphers"},
+            hidden = true)
+    void refuseTlsRestriction(String value) {
+        if (!value.equals("TLS")) {
+            throw usage(
+                    "--ssl-protocol and --ssl-ciphers are not supported; set accepted_protocols and cipher_suites"
+                            + " in the nodes' client_encryption_options");
+        }
+    }
+
     /// They configure Cassandra's streaming, or what Helenus finds out or negotiates itself.
     @Option(
             names = {
@@ -163,20 +201,10 @@ final class SstableLoaderCommand extends BulkAction {
                 "--ssl-storage-port",
                 "-cph",
                 "--connections-per-host",
-                "-f",
-                "--conf-path",
-                "-ap",
-                "--auth-provider",
                 "-alg",
                 "--ssl-alg",
-                "-ciphers",
-                "--ssl-ciphers",
-                "-prtcl",
-                "--ssl-protocol",
                 "-st",
-                "--store-type",
-                "--entire-sstable-throttle-mib",
-                "--entire-sstable-inter-dc-throttle-mib"
+                "--store-type"
             },
             hidden = true)
     private List<String> withoutEffect = new ArrayList<>();
@@ -189,6 +217,9 @@ final class SstableLoaderCommand extends BulkAction {
                     "Go on although the table has dropped columns of which the source has values.")
     private boolean acceptsLoss;
 
+    /// Whether the file of `--conf-path` enables TLS.
+    private boolean requiresTls;
+
     @Override
     String afterInterruption() {
         return CassandraLoad.AFTER_INTERRUPTION;
@@ -197,7 +228,7 @@ final class SstableLoaderCommand extends BulkAction {
     @Override
     int work() throws IOException, BulkFailure, InterruptedException {
         CassandraOptions.checkPort("--port", port, this::usage);
-        long bytesPerSecond = bytesPerSecond();
+        long bytesPerSecond = bytesPerSecond(applySettingsFile());
         List<InetSocketAddress> contacts = addresses("--nodes", nodes, shortPort.orElse(port));
         List<InetSocketAddress> skipped = addresses("--ignore", ignored, 0);
         if (!withoutEffect.isEmpty()) {
@@ -233,14 +264,45 @@ final class SstableLoaderCommand extends BulkAction {
                 .toList();
     }
 
+    /// Completes the TLS options from `--conf-path`.
+    ///
+    /// @return the file's limit in bytes per second; 0 for none
+    private long applySettingsFile() {
+        if (settingsFile == null) {
+            return 0;
+        }
+        LoaderSettings file;
+        try {
+            file = LoaderSettings.read(settingsFile);
+        } catch (SettingsException e) {
+            throw usage("--conf-path: " + e.getMessage());
+        }
+        requiresTls = file.requiresTls();
+        KeyStoreSource trust = file.trust();
+        if (trustStore == null && trust != null) {
+            trustStore = trust.file();
+            trustStorePassword = trustStorePassword == null ? trust.password() : trustStorePassword;
+        }
+        KeyStoreSource identity = file.identity();
+        if (keyStore == null && identity != null) {
+            keyStore = identity.file();
+            keyStorePassword = keyStorePassword == null ? identity.password() : keyStorePassword;
+        }
+        return file.bytesPerSecond();
+    }
+
     /// @return 0 for no limit
-    private long bytesPerSecond() {
-        double[] limits = {
-            throttleMib * BYTES_PER_MIB,
-            interDcThrottleMib * BYTES_PER_MIB,
-            throttleMegabits * BYTES_PER_MEGABIT,
-            interDcThrottleMegabits * BYTES_PER_MEGABIT
-        };
+    private long bytesPerSecond(long configured) {
+        double[] limits =
+                DoubleStream.concat(
+                                DoubleStream.of(
+                                        (double) configured,
+                                        throttleMib * BYTES_PER_MIB,
+                                        interDcThrottleMib * BYTES_PER_MIB,
+                                        throttleMegabits * BYTES_PER_MEGABIT,
+                                        interDcThrottleMegabits * BYTES_PER_MEGABIT),
+                                otherThrottlesMib.stream().mapToDouble(mib -> mib * BYTES_PER_MIB))
+                        .toArray();
         if (!DoubleStream.of(limits).allMatch(limit -> limit >= 0)) {
             throw usage("a throttle must be positive, or 0 for no limit");
         }
@@ -279,7 +341,7 @@ final class SstableLoaderCommand extends BulkAction {
                                             contact.getHostString(),
                                             username,
                                             password,
-                                            false,
+                                            requiresTls,
                                             null,
                                             null))
                             .security(contact.getHostString(), err()::println);

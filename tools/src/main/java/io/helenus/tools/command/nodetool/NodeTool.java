@@ -55,6 +55,12 @@ public final class NodeTool implements Runnable {
         Predicate<String> isNeeded = CommandList.neededFor(arguments);
         CommandLine line = CommandList.parser(tool, isNeeded);
         CassandraCommands cassandra = new CassandraCommands(line, tool::contactNode, isNeeded);
+        String[] hoisted;
+        try {
+            hoisted = ConnectionOptions.hoist(arguments, line).toArray(String[]::new);
+        } catch (CommandLine.ParameterException wrong) {
+            return reportUsage(wrong, err);
+        }
         return line.setOut(new EscapingWriter(out))
                 .setErr(new EscapingWriter(err))
                 .setColorScheme(CommandLine.Help.defaultColorScheme(CommandLine.Help.Ansi.OFF))
@@ -70,13 +76,15 @@ public final class NodeTool implements Runnable {
                     }
                     throw failure;
                 })
-                .setParameterExceptionHandler((wrong, _) -> {
-                    err.println("nodetool: " + text(wrong));
-                    err.println("See 'helenus node help' or 'helenus node help COMMAND'.");
-                    err.flush();
-                    return WRONG_USAGE;
-                })
-                .execute(ConnectionOptions.hoist(arguments, line).toArray(String[]::new));
+                .setParameterExceptionHandler((wrong, _) -> reportUsage(wrong, err))
+                .execute(hoisted);
+    }
+
+    private static int reportUsage(CommandLine.ParameterException wrong, PrintWriter err) {
+        err.println("nodetool: " + text(wrong));
+        err.println("See 'helenus node help' or 'helenus node help COMMAND'.");
+        err.flush();
+        return WRONG_USAGE;
     }
 
     private int contactNode() throws AdminFailure {

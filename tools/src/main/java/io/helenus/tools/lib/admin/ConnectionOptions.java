@@ -68,7 +68,7 @@ public final class ConnectionOptions {
 
     @Option(
             names = "--ssl",
-            description = "Use TLS; $SSL_CERTFILE or the cqlshrc names the certificates to trust.")
+            description = "Require TLS; $SSL_CERTFILE or the cqlshrc names the certificates to trust.")
     private boolean ssl;
 
     @Option(
@@ -241,6 +241,8 @@ public final class ConnectionOptions {
     /// Moves these options before the command, because Cassandra's `nodetool` accepts them after it too. A command's
     /// own option of the same name, such as `import -p`, stays. `-pp` moves the other way, and JVM properties for JMX
     /// (`-D…`) are dropped.
+    ///
+    /// @throws ParameterException for a property that configures TLS
     public static List<String> hoist(List<String> arguments, CommandLine tool) {
         List<String> front = new ArrayList<>();
         List<String> rest = new ArrayList<>();
@@ -249,6 +251,13 @@ public final class ConnectionOptions {
         int at = 0;
         while (at < arguments.size() && !arguments.get(at).equals("--")) {
             String argument = arguments.get(at);
+            if (command == null
+                    && argument.matches("-D(ssl\\.enable=true|javax\\.(net|rmi)\\.ssl\\..*)")) {
+                throw new ParameterException(
+                        tool,
+                        "%s is not read; use --ssl, with $SSL_CERTFILE or [ssl] of the cqlshrc"
+                                .formatted(argument.replaceFirst("=.*", "")));
+            }
             if (command == null && (argument.startsWith("-D") || PRINT_PORT.contains(argument))) {
                 at++;
                 printsPorts |= !argument.startsWith("-D");

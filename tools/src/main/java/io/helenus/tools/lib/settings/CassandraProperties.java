@@ -33,8 +33,25 @@ final class CassandraProperties {
                     "join_ring", "(?i)true",
                     "write_survey", "(?i)false",
                     "partitioner", ".*Murmur3Partitioner",
+                    "auth_bcrypt_gensalt_log2_rounds", "[4-9]|10",
                     "config.loader", ".*\\.YamlConfigurationLoader",
                     "custom_query_handler_class", "");
+
+    /// Options that ask for a protection unless their value is `false`, as patterns, each with what to use instead.
+    private static final Map<String, String> PROTECTIONS =
+            Map.of(
+                    "-Dcom\\.sun\\.management\\.jmxremote\\.(authenticate|ssl)|-Dcassandra\\.jmx\\.(authorizer|remote\\.login\\.config)",
+                    "there is no JMX; authenticator and client_encryption_options guard the admin port",
+                    "-Djdk\\.tls\\.(disabledAlgorithms|namedGroups|ephemeralDHKeySize|(client|server)\\.(protocols|cipherSuites))",
+                    "set accepted_protocols and cipher_suites in client_encryption_options and server_encryption_options",
+                    "-Djava\\.security\\.properties|-XX:(MaxDirectMemorySize|MaxRAM|MaxRAMPercentage)",
+                    "options for the JVM belong in HELENUS_JVM_OPTS",
+                    "-Dcassandra\\.never_purge_tombstones",
+                    "the default of the table option tombstone_gc purges only repaired tombstones",
+                    "-Dcassandra\\.skip_default_role_setup",
+                    "HELENUS_SUPERUSER_PASSWORD gives the first superuser its password",
+                    "-Dcassandra\\.enable_fs_ownership_check",
+                    "Helenus does not make this check");
 
     private final Map<String, String> options = new LinkedHashMap<>();
 
@@ -61,6 +78,12 @@ final class CassandraProperties {
     /// @throws SettingsException for a property that can be neither applied nor ignored
     void apply(Settings.Builder builder) {
         options.forEach((option, value) -> {
+            PROTECTIONS.forEach((pattern, alternative) -> {
+                if (option.matches(pattern) && !value.equalsIgnoreCase("false")) {
+                    throw new SettingsException(
+                            "%s is not supported: %s".formatted(option, alternative));
+                }
+            });
             if (option.startsWith(PREFIX)) {
                 apply(builder, option, value);
             } else {

@@ -2,6 +2,8 @@ package io.helenus.tools.lib.settings;
 
 import io.helenus.engine.config.SettingNote;
 import io.helenus.engine.config.Settings;
+import io.helenus.engine.config.SettingsException;
+import io.helenus.engine.server.authentication.SuperuserSetup;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,6 +43,16 @@ public final class ContainerVariables {
                     "rpc_address", RPC_ADDRESS,
                     "broadcast_rpc_address", "broadcast_rpc_address");
 
+    /// Variables with which other images of Cassandra turn on a protection, each with what to use instead.
+    private static final Map<String, String> PROTECTIONS =
+            Map.of(
+                    PREFIX + "PASSWORD", SuperuserSetup.PASSWORD_VARIABLE,
+                    PREFIX + "PASSWORD_FILE", SuperuserSetup.PASSWORD_VARIABLE,
+                    PREFIX + "AUTHENTICATOR", "the setting authenticator",
+                    PREFIX + "AUTHORIZER", "the setting authorizer",
+                    PREFIX + "CLIENT_ENCRYPTION", "client_encryption_options",
+                    PREFIX + "INTERNODE_ENCRYPTION", "server_encryption_options");
+
     /// Settings that the Helm chart gives as `HELENUS_*` variables, which the images of earlier releases ignore.
     private static final List<String> OWN_SETTINGS = List.of("node_name", "may_found_cluster");
 
@@ -79,6 +91,7 @@ public final class ContainerVariables {
                 given.getOrDefault(
                         PREFIX + "ENDPOINT_SNITCH", builder.given("endpoint_snitch").orElse(""));
         given.forEach((variable, value) -> {
+            refuseProtection(variable, value, variables);
             if (snitch.endsWith("SimpleSnitch") && LOCATION.contains(variable)) {
                 builder.note(
                         SettingNote.ignored(
@@ -94,6 +107,22 @@ public final class ContainerVariables {
                         .orElse(false);
         if (readsRackDc && !hasRackDc && !builder.isSet(DATA_CENTER)) {
             builder.set(DATA_CENTER, "dc1");
+        }
+    }
+
+    /// The stock password asks for nothing, and scripts in the container may need the superuser's under the other name too.
+    private static void refuseProtection(
+            String variable, String value, Map<String, String> variables) {
+        String alternative = PROTECTIONS.get(variable);
+        boolean isHarmless =
+                variable.endsWith("_PASSWORD")
+                        ? value.equals("cassandra")
+                                || value.equals(variables.get(SuperuserSetup.PASSWORD_VARIABLE))
+                        : value.matches("(?i)false|no|none|.*AllowAll\\w+");
+        if (alternative != null && !isHarmless) {
+            throw new SettingsException(
+                    "The container does not read the variable %s; use %s instead"
+                            .formatted(variable, alternative));
         }
     }
 

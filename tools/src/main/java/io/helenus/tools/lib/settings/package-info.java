@@ -1,5 +1,5 @@
-/// Settings at the edge of the process: the container's environment variables, and the report of
-/// `helenus config check`. Both are used by the main thread before a node exists.
+/// Settings at the edge of the process: the container's environment variables, the report of `helenus config check`, and the
+/// settings file of `sstableloader`. All are used by the main thread, without a running node.
 @NullMarked
 package io.helenus.tools.lib.settings;
 

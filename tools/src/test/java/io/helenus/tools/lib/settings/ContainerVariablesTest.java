@@ -66,6 +66,37 @@ class ContainerVariablesTest {
                         pairs("listen_address=172.17.0.2 rpc_address=127.0.0.1 seeds="));
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "CASSANDRA_PASSWORD=hunter2, HELENUS_SUPERUSER_PASSWORD",
+        "CASSANDRA_AUTHENTICATOR=PasswordAuthenticator, the setting authenticator",
+        "CASSANDRA_CLIENT_ENCRYPTION=true, client_encryption_options",
+        "JVM_OPTS=-Dcom.sun.management.jmxremote.authenticate=true, there is no JMX",
+        "JVM_OPTS=-Djdk.tls.disabledAlgorithms=TLSv1.2, accepted_protocols",
+        "JVM_OPTS=-Dcassandra.auth_bcrypt_gensalt_log2_rounds=12, not supported"
+    })
+    void aProtectionThatWouldBeIgnoredIsRefused(String variable, String advice) {
+        assertThatThrownBy(
+                        () -> {
+                            new CassandraProperties(pairs(variable)).apply(builder);
+                            with(IMAGE + variable);
+                        })
+                .hasMessageContaining(advice)
+                .hasMessageNotContaining("hunter2");
+    }
+
+    @Test
+    void aProtectionThatIsOffIsIgnored() {
+        new CassandraProperties(pairs("JVM_OPTS=-Dcom.sun.management.jmxremote.ssl=false"))
+                .apply(builder);
+
+        assertThat(
+                        with(IMAGE
+                                        + "CASSANDRA_AUTHORIZER=AllowAllAuthorizer CASSANDRA_PASSWORD=a HELENUS_SUPERUSER_PASSWORD=a")
+                                .notes())
+                .hasSize(3);
+    }
+
     @Test
     void variablesAreNotReadOutsideTheImage() {
         assertThat(with("CASSANDRA_DC=east").texts())
@@ -74,10 +105,10 @@ class ContainerVariablesTest {
 
     @Test
     void otherVariablesAreNamedWithoutTheirValues() {
-        assertThat(SettingNote.notice(with(IMAGE + "CASSANDRA_PASSWORD=hunter2").notes()))
+        assertThat(SettingNote.notice(with(IMAGE + "CASSANDRA_KEYSTORE_PASSWORD=hunter2").notes()))
                 .get()
                 .asString()
-                .endsWith(": CASSANDRA_PASSWORD");
+                .endsWith(": CASSANDRA_KEYSTORE_PASSWORD");
     }
 
     @Test

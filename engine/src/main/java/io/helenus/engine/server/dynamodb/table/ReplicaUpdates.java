@@ -47,6 +47,11 @@ final class ReplicaUpdates {
     }
 
     private static List<Action> readActions(Input update) {
+        if (update.has("Disassociate")) {
+            throw TableFeatures.unsupported(
+                    "Disassociate",
+                    "a replica cannot become a table of its own; copy it with 'helenus migrate'");
+        }
         List<Action> actions = new ArrayList<>();
         for (String kind : List.of("Create", "Update", "Delete")) {
             Input members = update.object(kind);

@@ -119,18 +119,12 @@ record TableDescription(Backend backend, ItemTable table, Call call, Output out)
                         .endObject();
             }
         }
-        String key = option.get(OptionKey.KMS_KEY);
-        if (key != null) {
-            String resource = key.startsWith("alias/") ? key : "key/" + key;
-            String arn =
-                    key.startsWith("arn:")
-                            ? key
-                            : String.join(
-                                    ":", "arn:aws:kms", call.region(), Arns.ACCOUNT, resource);
+        // Earlier releases stored the request on any node, with the name of a key that was never
+        // used.
+        if (option.has(OptionKey.KMS_KEY) && backend.schemas().protections().encryptsAtRest()) {
             out.beginObject("SSEDescription")
                     .put("Status", "ENABLED")
-                    .put("SSEType", "KMS")
-                    .put("KMSMasterKeyArn", arn)
+                    .put("SSEType", "AES256")
                     .endObject();
         }
         if (option.has(OptionKey.TABLE_CLASS)) {

@@ -4,6 +4,7 @@ import io.helenus.engine.schema.TableOptions;
 import io.helenus.engine.schema.ddl.DdlContext;
 import io.helenus.engine.schema.options.DynamoOption;
 import io.helenus.engine.schema.options.DynamoOption.OptionKey;
+import io.helenus.engine.schema.options.NodeProtections;
 import io.helenus.engine.server.dynamodb.api.ApiException;
 import io.helenus.engine.server.dynamodb.api.Input;
 import java.util.List;
@@ -21,6 +22,8 @@ record TableFeatures(
     static final String ON_DEMAND = "PAY_PER_REQUEST";
     static final String PROVISIONED = "PROVISIONED";
 
+    private static final String DEFAULT_KEY = "alias/aws/dynamodb";
+    private static final String DISASSOCIATION_PROTECTION = "DisassociationProtectionEnabled";
     private static final List<String> CLASSES = List.of("STANDARD", "STANDARD_INFREQUENT_ACCESS");
 
     static TableFeatures read(Input in) {
@@ -75,10 +78,18 @@ record TableFeatures(
                         default -> null;
                     };
             if (alternative != null && in.has(member)) {
-                throw ApiException.validation(
-                        member + " is not supported by Helenus: " + alternative);
+                throw unsupported(member, alternative);
             }
         }
+        if (in.bool(DISASSOCIATION_PROTECTION, false)) {
+            throw unsupported(
+                    DISASSOCIATION_PROTECTION,
+                    "restrict ALTER on the table, and use DeletionProtectionEnabled");
+        }
+    }
+
+    static ApiException unsupported(String member, String alternative) {
+        return ApiException.validation(member + " is not supported by Helenus: " + alternative);
     }
 
     void check(boolean isNewTable) {
@@ -101,7 +112,7 @@ record TableFeatures(
         var _ = kmsKey();
     }
 
-    /// The name to report; data is encrypted according to the node's settings alone.
+    /// Null unless encryption is requested. The stored name only marks the table: the nodes encrypt with their own key.
     @Nullable String kmsKey() {
         if (encryption == null) {
             return null;
@@ -121,8 +132,10 @@ record TableFeatures(
         } else if (key != null && type == null) {
             throw ApiException.invalidParameter(
                     "SSEType KMS is required if KMSMasterKeyId is specified");
+        } else if (key != null && !key.endsWith(DEFAULT_KEY)) {
+            throw unsupported("KMSMasterKeyId", NodeProtections.NO_TABLE_KEYS);
         }
-        return key == null ? new UUID(0, 0).toString() : CqlNames.storable(key);
+        return new UUID(0, 0).toString();
     }
 
     TableOptions applyTo(TableOptions before, StreamSwitch streams, DdlContext context) {
@@ -134,7 +147,12 @@ record TableFeatures(
         }
         DynamoOption option = options.dynamodb();
         if (encryption != null) {
-            option = option.with(OptionKey.KMS_KEY, kmsKey());
+            String key = kmsKey();
+            if (key != null && !context.protections().encryptsAtRest()) {
+                throw ApiException.validation(
+                        "Cannot provide SSESpecification: " + NodeProtections.NOT_ENCRYPTED);
+            }
+            option = option.with(OptionKey.KMS_KEY, key);
         }
         if (tableClass != null) {
             option = option.with(OptionKey.TABLE_CLASS, tableClass);

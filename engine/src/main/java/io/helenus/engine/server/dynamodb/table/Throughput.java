@@ -12,8 +12,9 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// The provisioned, on-demand and warm throughput that a request gives for a table or a global index. The values are
-/// validated, stored and reported, but limit nothing. A table without provisioned capacity is billed per request.
+/// The provisioned, on-demand and warm throughput that a request gives for a table or a global index. Provisioned and
+/// warm throughput are validated, stored and reported, but limit nothing. An on-demand maximum is only a limit, so it is
+/// refused, and one that an earlier release has stored is not reported. A table without provisioned capacity is billed per request.
 record Throughput(Map<OptionKey, Long> given) {
     static final long UNITS_MAX = 1_000_000_000_000L;
     static final String NOT_ON_DEMAND =
@@ -95,13 +96,12 @@ record Throughput(Map<OptionKey, Long> given) {
         }
     }
 
-    /// Adds the values of another table or index that suit the billing mode. A maximum of -1 removes the other's.
+    /// Adds the capacity of another table or index, if it suits the billing mode. A maximum of -1 asks for none.
     Throughput withDefaults(DynamoOption other, boolean isOnDemand) {
         Map<OptionKey, Long> merged = new TreeMap<>(given);
         for (Side side : SIDES) {
-            OptionKey key = isOnDemand ? side.max() : side.capacity();
-            if (other.has(key)) {
-                merged.putIfAbsent(key, other.number(key));
+            if (!isOnDemand && other.has(side.capacity())) {
+                merged.putIfAbsent(side.capacity(), other.number(side.capacity()));
             }
             merged.remove(side.max(), -1L);
         }
@@ -132,7 +132,10 @@ record Throughput(Map<OptionKey, Long> given) {
     DynamoOption applyTo(DynamoOption before, boolean isOnDemand, String subject) {
         DynamoOption after = before;
         for (Side side : SIDES) {
-            after = after.with(isOnDemand ? side.capacity() : side.max(), null);
+            after = after.with(side.max(), null);
+            if (isOnDemand) {
+                after = after.with(side.capacity(), null);
+            }
             Long capacity = given.get(side.capacity());
             if (capacity != null) {
                 after = after.with(side.capacity(), bounded(capacity, side.capacityMember()));
@@ -146,8 +149,10 @@ record Throughput(Map<OptionKey, Long> given) {
                 throw ApiException.invalidParameter(
                         "Requested %s for OnDemandThroughput for %s is outside of valid range"
                                 .formatted(side.maxMember(), subject.replace(" ", " : ")));
-            } else if (max != null) {
-                after = after.with(side.max(), max == -1 ? null : bounded(max, side.maxMember()));
+            } else if (max != null && max != -1) {
+                throw TableFeatures.unsupported(
+                        side.maxMember() + " of OnDemandThroughput",
+                        "give the role a service level with requests_per_second in CQL");
             }
             Long warm = given.get(side.warm());
             if (warm != null && warm < side.warmIn(after)) {
@@ -211,13 +216,6 @@ record Throughput(Map<OptionKey, Long> given) {
                 .put("NumberOfDecreasesToday", decreasesToday(option, nowMillis));
         SIDES.forEach(side -> out.put(side.capacityMember(), option.number(side.capacity())));
         out.endObject();
-        if (option.has(OptionKey.MAX_READS) || option.has(OptionKey.MAX_WRITES)) {
-            out.beginObject("OnDemandThroughput");
-            SIDES.stream()
-                    .filter(side -> option.has(side.max()))
-                    .forEach(side -> out.put(side.maxMember(), option.number(side.max())));
-            out.endObject();
-        }
         if (!isCreating || option.has(OptionKey.WARM_READS) || option.has(OptionKey.WARM_WRITES)) {
             out.beginObject("WarmThroughput");
             SIDES.forEach(side -> out.put(side.warmMember(), side.warmIn(option)));
