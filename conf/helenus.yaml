@@ -423,6 +423,12 @@
 # collection_size_warn_threshold: -1
 # collection_size_fail_threshold: -1
 
+# How far the timestamp of a write may be ahead of, or behind, the coordinator's clock, such as 1h; at least 1s.
+# maximum_timestamp_warn_threshold: -1
+# maximum_timestamp_fail_threshold: -1
+# minimum_timestamp_warn_threshold: -1
+# minimum_timestamp_fail_threshold: -1
+
 # The disk usage of the replicas of a write (manual/operate/disks.md).
 # data_disk_usage_percentage_warn_threshold: -1
 # data_disk_usage_percentage_fail_threshold: -1
@@ -757,3 +763,6 @@
 
 # Count the cost of each role's statements, for system_views.statements and "nodetool topstatements".
 # statement_statistics_enabled: true
+
+# The console signs a user out after this long without input from keyboard or pointer; from 1m to 30d.
+# console_idle_timeout: 15m

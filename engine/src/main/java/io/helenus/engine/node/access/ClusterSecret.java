@@ -1,7 +1,7 @@
 package io.helenus.engine.node.access;
 
+import io.helenus.commitlog.files.PrivateFiles;
 import io.helenus.engine.util.tls.TlsOptions;
-import java.nio.file.attribute.PosixFilePermissions;
 import io.helenus.commitlog.files.DirectorySync;
 import io.helenus.engine.config.Setting;
 import io.helenus.engine.config.Settings;
@@ -117,7 +117,7 @@ final class ClusterSecret {
         }
         Path draft = unwritten.resolveSibling(unwritten.getFileName() + ".tmp");
         Files.deleteIfExists(draft);
-        Files.createFile(draft, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        Files.createFile(draft, PrivateFiles.fileMode(draft));
         Files.writeString(draft, secrets.getFirst() + "\n", StandardOpenOption.WRITE, StandardOpenOption.SYNC);
         Files.move(draft, unwritten, StandardCopyOption.ATOMIC_MOVE);
         DirectorySync.sync(unwritten.toAbsolutePath().resolveSibling(""));

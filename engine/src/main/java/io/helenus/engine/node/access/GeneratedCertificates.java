@@ -1,5 +1,6 @@
 package io.helenus.engine.node.access;
 
+import java.nio.file.attribute.PosixFilePermissions;
 import io.helenus.engine.config.Setting;
 import io.helenus.engine.config.Settings;
 import io.helenus.engine.util.tls.TlsOptions;
@@ -107,10 +108,12 @@ public final class GeneratedCertificates {
             generated.secret().store();
             Path file = settings.dataDirectory().resolve(AUTHORITY_FILE);
             Path draft = file.resolveSibling(AUTHORITY_FILE + ".tmp");
-            Files.move(
-                    Files.writeString(draft, generated.authorities()),
-                    file,
-                    StandardCopyOption.ATOMIC_MOVE);
+            Files.writeString(draft, generated.authorities());
+            if (draft.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+                // The launcher's umask would hide it from the accounts of applications.
+                Files.setPosixFilePermissions(draft, PosixFilePermissions.fromString("rw-r--r--"));
+            }
+            Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
         }
     }
 }
