@@ -33,9 +33,6 @@ final class NodeConnection implements AutoCloseable {
     private boolean wasReached;
     private @Nullable StreamSender sender;
 
-    /// The password or token when the last connection was opened.
-    private @Nullable String credential;
-
     NodeConnection(
             LoadSettings settings,
             InetSocketAddress address,
@@ -82,7 +79,6 @@ final class NodeConnection implements AutoCloseable {
         if (open != null) {
             return open;
         }
-        credential = settings.connector().security().currentPassword();
         open =
                 settings.connector()
                         .connect(
@@ -121,18 +117,13 @@ final class NodeConnection implements AutoCloseable {
                 }
                 failures = acknowledged > furthest ? 1 : failures + 1;
                 furthest = Math.max(furthest, acknowledged);
-                if ((e instanceof StreamException && !hasNewToken()) || failures > retries()) {
+                if (e instanceof StreamException || failures > retries()) {
                     throw e;
                 }
                 settings.report(describe(address, e) + "; trying again");
                 Thread.sleep(BACKOFF.millis(pauses));
             }
         }
-    }
-
-    /// A node refuses a connection whose token has expired. The next one has the renewed token, and resumes the file.
-    private boolean hasNewToken() throws IOException {
-        return !settings.connector().security().currentPassword().equals(credential);
     }
 
     private int retries() {
