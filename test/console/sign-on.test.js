@@ -1,26 +1,29 @@
 // Single sign-on with a real provider and a secure cluster of three; see sign-on.sh. The tests run in order.
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
+import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { parseArgs, promisify } from 'node:util';
 import cassandra from 'cassandra-driver';
 import { Cluster, launchBrowser, newTab } from './fixture.js';
-import { CLIENT_ID, IdentityProvider } from './provider.js';
+import { CLIENT_ID, CONFIDENTIAL, IdentityProvider } from './provider.js';
 
 /** @import { Browser, Page } from 'playwright-core' */
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
+const GROUP = 'CN=Engineering,OU=Groups,DC=example';
 const SELECT = 'SELECT v FROM shop.items WHERE k = 1';
 
 const { values: options } = parseArgs({ options: { 'first-address': { type: 'string', default: '127.0.0.1' } } });
 const cluster = new Cluster(options['first-address']);
 const [first, second, third] = cluster.nodes;
 const consoles = cluster.nodes.map((node) => cluster.url.replace(first, node));
-const provider = new IdentityProvider(first, consoles, { ann: ['engineering'] });
+const provider = new IdentityProvider(first, consoles, { ann: [GROUP], bob: [GROUP] });
 const authority = join(cluster.data, 'security', 'ca.pem');
 const home = join(cluster.data, '..', 'user');
 const tokenFile = join(home, '.helenus', 'token');
@@ -83,10 +86,10 @@ before(async () => {
   mkdirSync(home);
   const settings = [
     `oidc.issuer=${provider.issuer}`,
-    `oidc.audience=${CLIENT_ID}`,
+    `oidc.audience=${CLIENT_ID},${CONFIDENTIAL.client_id}`,
     `oidc.client_id=${CLIENT_ID}`,
     'oidc.create_roles=true',
-    'oidc.group_roles=engineering=staff',
+    `oidc.group_roles="${GROUP}=staff"`,
     'audit_logging_options.enabled=true',
     ...['read_request', 'write_request', 'request'].map((name) => `${name}_timeout=60s`),
   ].flatMap((setting) => ['--set', setting]);
@@ -95,9 +98,12 @@ before(async () => {
     "CREATE KEYSPACE shop WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 2}",
     'CREATE TABLE shop.items (k int PRIMARY KEY, v text)',
     "INSERT INTO shop.items (k, v) VALUES (1, 'lamp') IF NOT EXISTS",
+    'CREATE TABLE shop.copied (k int PRIMARY KEY, v text)',
+    'CREATE TABLE shop.loaded (k int PRIMARY KEY, v text)',
+    'CREATE TABLE shop.counts (k int PRIMARY KEY, n counter)',
     'CREATE ROLE staff',
-    'GRANT SELECT ON shop.items TO staff',
-    'GRANT MODIFY ON shop.items TO staff',
+    'GRANT SELECT ON KEYSPACE shop TO staff',
+    'GRANT MODIFY ON KEYSPACE shop TO staff',
     'GRANT SELECT ON ALL MBEANS TO staff',
   ];
   const cqlshrc = join(cluster.data, 'security', 'cqlshrc');
@@ -110,27 +116,68 @@ after(async () => {
   await cluster.stop();
 });
 
-test('helenus login saves a private token by the device flow', async () => {
-  const login = helenus([
-    'login',
-    '--issuer',
-    provider.issuer,
-    '--client-id',
-    CLIENT_ID,
-    '--hosts',
-    cluster.nodes.join(),
-  ]);
+/** Runs `helenus login`, and opens the URL that it prints. @param {string[]} args @param {Record<string, string>} [variables] */
+async function beginLogin(args, variables) {
+  const login = helenus(['login', '--issuer', provider.issuer, '--hosts', cluster.nodes.join(), ...args], variables);
   const [prompt] = await Promise.race([
     once(/** @type {NodeJS.EventEmitter} */ (login.child.stdout), 'data'),
     login.then(() => []),
   ]);
   const tab = await openTab();
   await tab.goto(/^Open (\S+)/.exec(prompt)?.[1] ?? '');
+  return { login, tab };
+}
+
+test('helenus login saves a private token by the device flow, with PKCE', async () => {
+  const { login, tab } = await beginLogin(['--client-id', CLIENT_ID]);
   await tab.getByRole('button', { name: 'Continue' }).click();
   await authenticate(tab, 'ann');
   assert.match((await login).stdout, /Saved the token/);
   assert.equal(statSync(tokenFile).mode & 0o777, 0o600);
   await tab.close();
+});
+
+test('without a device flow it uses the code flow, and tools outlast the token', async () => {
+  const variables = { HELENUS_TOKEN_FILE: join(home, 'bob') };
+  provider.offersDeviceFlow = false;
+  provider.tokenSeconds = 40;
+  const { login, tab } = await beginLogin(['--client-id', CONFIDENTIAL.client_id], {
+    ...variables,
+    HELENUS_CLIENT_SECRET: CONFIDENTIAL.client_secret,
+  });
+  await authenticate(tab, 'bob');
+  await tab.getByText('return to helenus login').waitFor();
+  assert.match((await login).stdout, /Tools renew it/);
+  await tab.close();
+
+  // Each tool works for at least 75 s, and a node closes a connection at most 40 + 30 s after its login.
+  /** @param {string} name @param {number} length @param {(k: number) => string} line */
+  const file = (name, length, line) => {
+    writeFileSync(join(home, name), Array.from({ length }, (_, k) => line(k) + '\n').join(''));
+    return join(home, name);
+  };
+  const rows = file('copied.csv', 7500, (k) => `${k},copied`);
+  const large = file('loaded.csv', 1001, (k) => (k ? `${k},${randomBytes(5000).toString('base64')}` : 'k,v'));
+  const load = ['bulk', 'import', '--host', third, '--ssl', '--table', 'shop.loaded', '--input', large];
+  const script = helenus(['shell', first, '--ssl'], variables);
+  const type = async () => {
+    for (let i = 0; i < 1500; i++) {
+      script.child.stdin?.write('UPDATE shop.counts SET n = n + 1 WHERE k = 1;\n');
+      await sleep(50);
+    }
+    script.child.stdin?.end();
+  };
+  await Promise.all([
+    script,
+    type(),
+    shell(second, `COPY shop.copied FROM '${rows}' WITH INGESTRATE = 100`, variables),
+    helenus([...load, '--rate', '120k'], variables),
+  ]);
+  const counts = ['n FROM shop.counts', 'count(*) FROM shop.copied', 'count(*) FROM shop.loaded'];
+  const query = `CONSISTENCY ALL; ${counts.map((each) => `SELECT ${each}`).join(';')}`;
+  assert.match(await shell(first, query, variables), / 1500\n[^]* 7500\n[^]* 1000\n/);
+  provider.offersDeviceFlow = true;
+  provider.tokenSeconds = 3600;
 });
 
 test('the shell, nodetool and the bulk tool use it on every node', async () => {

@@ -256,7 +256,7 @@ public final class IdentityProvider {
             String reason = description == null ? error : error + ", " + description;
             boolean lacksSecret =
                     client.secret() == null
-                            && (error.equals("invalid_client") || reason.contains("client_secret"));
+                            && (error.endsWith("_client") || reason.contains("client_secret"));
             throw new IOException(
                     "%s refused the request: %s%s"
                             .formatted(

@@ -92,7 +92,10 @@ final class ProviderClient {
                 signsIn
                         ? new SignIn.Endpoints(
                                 endpoint(document, "authorization_endpoint"),
-                                endpoint(document, "token_endpoint"))
+                                endpoint(document, "token_endpoint"),
+                                !(document.get("scopes_supported") instanceof Json.Items scopes)
+                                        || scopes.values()
+                                                .contains(new Json.Text(SignIn.OFFLINE_ACCESS)))
                         : null);
     }
 

@@ -2,6 +2,8 @@ package io.helenus.engine.server.oidc;
 
 import io.helenus.engine.util.json.Json;
 import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// What the console needs for the authorization code flow. None of it is secret.
@@ -9,7 +11,11 @@ import org.jspecify.annotations.Nullable;
 /// @param endpoints null until the node has read the discovery document, or if that lacks them
 public record SignIn(OidcOptions options, @Nullable Endpoints endpoints) {
     /// Both have passed [OidcOptions#isSecureUrl].
-    public record Endpoints(URI authorization, URI token) {}
+    ///
+    /// @param offersOfflineAccess false if `scopes_supported` lacks that scope; Google and Cognito then refuse it
+    public record Endpoints(URI authorization, URI token, boolean offersOfflineAccess) {}
+
+    static final String OFFLINE_ACCESS = "offline_access";
 
     /// The one other origin that the console's scripts may connect to; null if it is not known yet.
     public @Nullable String tokenOrigin() {
@@ -19,11 +25,15 @@ public record SignIn(OidcOptions options, @Nullable Endpoints endpoints) {
     }
 
     public Json.Members json() {
+        List<String> scopes = new ArrayList<>(options.scopes());
+        if (endpoints != null && !endpoints.offersOfflineAccess()) {
+            scopes.remove(OFFLINE_ACCESS);
+        }
         Json.Members json =
                 Json.object()
                         .put("issuer", options.issuer())
                         .put("client_id", options.clientId())
-                        .put("scope", String.join(" ", options.scopes()));
+                        .put("scope", String.join(" ", scopes));
         return endpoints == null
                 ? json
                 : json.put("authorization_endpoint", endpoints.authorization().toString())

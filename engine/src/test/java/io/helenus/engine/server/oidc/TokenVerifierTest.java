@@ -81,8 +81,8 @@ final class TokenVerifierTest {
                         false,
                         null,
                         caFile,
-                        null,
-                        List.of("openid"));
+                        TestIssuer.AUDIENCE,
+                        List.of("openid", "offline_access", "api"));
         keys =
                 new ProviderKeys(
                         options,
@@ -232,6 +232,25 @@ final class TokenVerifierTest {
         start();
         assertThat(verifier.verify(issuer.token(overage.claim("hasgroups", true))).sessionRoles())
                 .isEmpty();
+    }
+
+    @Test
+    void theConsoleRequestsOfflineAccessOnlyIfTheProviderHasIt() {
+        String document =
+                issuer.discovery.replace(
+                        "}",
+                        ", \"authorization_endpoint\": \"%1$s\", \"token_endpoint\": \"%1$s\"}"
+                                .formatted(issuer.url()));
+        Map.of(
+                        "", "openid offline_access api",
+                        "\"scopes_supported\": [\"openid\", \"offline_access\"],",
+                                "openid offline_access api",
+                        "\"scopes_supported\": [\"openid\"],", "openid api")
+                .forEach((supported, scope) -> {
+                    issuer.discovery = document.replace("{", "{" + supported);
+                    start();
+                    assertThat(keys.signIn().json().text("scope")).isEqualTo(scope);
+                });
     }
 
     @Test
