@@ -63,7 +63,8 @@ def check_prometheus(work: Path) -> None:
         return False
 
     options = [f"--config.file={work}/prometheus.yml", f"--storage.tsdb.path={work}/tsdb"]
-    with subprocess.Popen(["prometheus", *options, f"--web.listen-address={PROMETHEUS}"]) as prometheus:
+    options += [f"--web.listen-address={PROMETHEUS}", "--log.level=error"]
+    with subprocess.Popen(["prometheus", *options]) as prometheus:
         try:
             wait_until("Prometheus has scraped the node", has_scraped)
         finally:
@@ -74,9 +75,10 @@ def main() -> None:
     os.environ.update(HELENUS_BUILDING="1", PATH=os.environ["PATH"] + ":/usr/sbin:/sbin")
     run("sh", "-ec", f"ip link set lo up; ip address add {NODE}/32 dev lo")
     with workspace() as (work, cleanup):
+        os.environ["HELENUS_SUPERUSER_PASSWORD"] = SUPERUSER
         node = Server(cleanup, work, NODE)
         settings = f"--set=metrics_address={NODE}", "--set=dynamodb_port=8000"
-        check_start(node.spawn(*settings, HELENUS_SUPERUSER_PASSWORD=SUPERUSER))
+        check_start(node.spawn(*settings))
         (work / "ca.pem").symlink_to(node.data / "ca.pem")
         os.environ.update(HELENUS_USERNAME="cassandra", HELENUS_PASSWORD=SUPERUSER)
         other = f"CREATE ROLE app WITH LOGIN = true AND PASSWORD = '{SCRAPER}';"
@@ -94,10 +96,15 @@ def main() -> None:
 
         helenus("shell", NODE, "-e", "REVOKE SELECT ON ALL MBEANS FROM prometheus")
         assert scrape(f"prometheus:{SCRAPER}")[0] == "403"
-        helenus("node", "disablebinary")
+
+        node.stop()
+        node.spawn(*settings, "--set=min_free_space_per_drive=64TiB").ready()
+        wait_until("the node rejects writes", lambda: get("/health/ready")[0] == "503")
         assert get("/health/live") == ("200", "live\n")
         assert get("/health/ready") == ("503", "not ready\n")
-        assert "native transport is stopped" in get("/health/ready", "--interface", "127.0.0.1")[1]
+        assert get("/", port=8000) == ("503", "unhealthy")  # the DynamoDB API's health check
+        for path, port in ("/health/ready", 9180), ("/", 8000):
+            assert "rejects writes" in get(path, "--interface", "127.0.0.1", port=port)[1]
 
 
 if __name__ == "__main__":
