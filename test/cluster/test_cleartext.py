@@ -16,6 +16,7 @@ PUBLIC, PRIVATE = "11.0.0.1", "10.0.0.1"
 PASSWORD = "the superuser's passphrase"
 REFUSAL = f"Logins without TLS are refused from the public address {PUBLIC}"
 ERROR, STARTUP, AUTHENTICATE = 0, 1, 3
+BULK_FAILED, BULK_START, BULK_STARTED, BULK_LOGIN, BULK_LOGGED_IN = 8, 13, 14, 15, 16
 
 
 def test_beyond_loopback() -> None:
@@ -34,6 +35,44 @@ def startup(source: str, authority: Path | None = None) -> tuple[int, str]:
         connection.sendall(struct.pack(">BBhBi", 4, 0, 0, STARTUP, len(body)) + body)
         opcode, length = struct.unpack(">4xBi", reader.read(9))
         return opcode, reader.read(length).decode(errors="replace")
+
+
+def crc32c(data: bytes) -> int:
+    crc = 0xFFFFFFFF
+    for byte in data:
+        crc ^= byte
+        for _ in range(8):
+            crc = crc >> 1 ^ (0x82F63B78 if crc & 1 else 0)
+    return crc ^ 0xFFFFFFFF
+
+
+class BulkConnection:
+    """Never asks for TLS, which the bulk tool does whenever a node offers it."""
+
+    def __init__(self, source: str) -> None:
+        self.socket = socket.create_connection((PUBLIC, 7000), 60, (source, 0))
+        self.reader = self.socket.makefile("rb")
+        self.socket.sendall(b"HELN" + bytes([1, 1, 99, 0]))  # streaming, in the newest version
+        self.reader.read(8)
+
+    def send(self, kind: int, payload: bytes) -> tuple[int, str]:
+        frame = struct.pack(">IB", len(payload), kind) + payload
+        self.socket.sendall(frame + struct.pack(">I", crc32c(frame)))
+        length, response = struct.unpack(">IB", self.reader.read(5))
+        return response, self.reader.read(length + 4).decode(errors="replace")
+
+
+def check_bulk_loads() -> None:
+    kind, text = BulkConnection(PUBLIC).send(BULK_START, b"\0")
+    assert kind == BULK_FAILED and REFUSAL in text, text
+
+    login = {"HELENUS_USERNAME": "cassandra", "HELENUS_PASSWORD": PASSWORD}
+    helenus("shell", PUBLIC, "-e", "CREATE USER loader WITH PASSWORD 'open-sesame'", code=0, **login)
+    idle = BulkConnection(PRIVATE)
+    assert idle.send(BULK_START, b"\0")[0] == BULK_STARTED
+    assert idle.send(BULK_LOGIN, b"\0\6loader\0\x0bopen-sesame")[0] == BULK_LOGGED_IN
+    helenus("shell", PUBLIC, "-e", "DROP ROLE loader", code=0, **login)
+    assert idle.reader.read(1) == b""
 
 
 def get(url: str, source: str, authority: Path) -> str:
@@ -66,6 +105,7 @@ def main() -> None:
         assert "HELENUS_SUPERUSER_PASSWORD cannot be the superuser's password" in node.output.read_text()
 
         node.spawn(*options, HELENUS_SUPERUSER_PASSWORD=PASSWORD).ready()
+        check_bulk_loads()
         check_ports(node.data / "ca.pem")
         node.stop()
 
