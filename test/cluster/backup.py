@@ -516,7 +516,7 @@ def main(kind: str, cleanup: ExitStack) -> None:
             with nodes.session() as session:
                 session.execute("DROP KEYSPACE shop")
             with store.fault("truncate&method=GET&every=3&count=10"), store.expiring_credentials():
-                output = nodes.backup(*restore, "--name", name)
+                output = nodes.backup(*restore, "--name", name, "--roles")
             assert "through this machine" not in output, output
             check(nodes, expected, events)
             say(f"{count} nodes have everything of backup {name}")

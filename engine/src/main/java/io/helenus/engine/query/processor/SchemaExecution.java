@@ -1,7 +1,7 @@
 package io.helenus.engine.query.processor;
 
+import io.helenus.engine.util.statements.StatementText;
 import io.helenus.engine.query.access.UnenforcedRules;
-import io.helenus.cql.PasswordRedaction;
 import io.helenus.cql.ast.Describe;
 import io.helenus.cql.ast.SchemaStatement;
 import io.helenus.engine.cluster.auth.Authorizer;
@@ -27,7 +27,6 @@ import io.helenus.engine.schema.SchemaChange;
 import io.helenus.engine.schema.describe.DescribeResult;
 import io.helenus.engine.util.clock.WallClock;
 import io.helenus.engine.util.metrics.LogText;
-import io.helenus.engine.util.metrics.UserText;
 import io.helenus.sstable.model.ByteWriter;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -169,8 +168,7 @@ final class SchemaExecution {
                     change.keyspace(),
                     change.target() == SchemaChange.Target.KEYSPACE ? "" : "." + change.name(),
                     client,
-                    UserText.statement(
-                            LogText.line(PasswordRedaction.redact(text), LOGGED_CHARS_MAX)));
+                    LogText.line(StatementText.forOthers(text), LOGGED_CHARS_MAX));
         }
     }
 
