@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -147,6 +148,47 @@ final class DriverGuardrailsTest {
 
     private static String outcome(String cql) {
         return outcome(SimpleStatement.newInstance(cql));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"maximum, 1, after", "minimum, -1, before"})
+    void aTimestampMustBeNearTheClock(String bound, int sign, String side) {
+        set(bound + "_timestamp_threshold", "10d 2d");
+        long now = TimeUnit.MILLISECONDS.toMicros(System.currentTimeMillis());
+        long day = sign * TimeUnit.DAYS.toMicros(1);
+        String insert = "INSERT INTO k.t (p, c) VALUES (%s, 77)".formatted(77 * sign);
+        String problem =
+                bound + "_timestamp: The modification to table t has a timestamp %s " + side;
+        for (long refused : new long[] {now + 11 * day, sign * Long.MAX_VALUE}) {
+            for (Statement<?> write :
+                    List.of(
+                            SimpleStatement.newInstance(insert + " USING TIMESTAMP " + refused),
+                            SimpleStatement.newInstance(insert).setQueryTimestamp(refused),
+                            SimpleStatement.newInstance(
+                                    "DELETE FROM k.t USING TIMESTAMP " + refused + " WHERE p = 77"),
+                            SimpleStatement.newInstance(
+                                    "BEGIN BATCH USING TIMESTAMP "
+                                            + refused
+                                            + " "
+                                            + insert
+                                            + "; APPLY BATCH"))) {
+                for (Node node : coordinators) {
+                    assertThat(outcome(write.setNode(node)))
+                            .startsWith("refused: " + problem.formatted(refused));
+                }
+            }
+        }
+        assertThat(session.execute("SELECT * FROM k.t WHERE p = " + 77 * sign).all()).isEmpty();
+        assertThat(outcome(insert + " USING TIMESTAMP " + (now + 3 * day)))
+                .startsWith(problem.formatted(now + 3 * day));
+        for (String allowed :
+                List.of(
+                        "",
+                        " IF NOT EXISTS",
+                        " USING TIMESTAMP " + (now + day),
+                        " USING TIMESTAMP " + (now - 99 * day))) {
+            assertThat(outcome(insert + allowed)).isEmpty();
+        }
     }
 
     /// Through every node: one of the three is no replica.
