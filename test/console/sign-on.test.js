@@ -10,7 +10,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { parseArgs, promisify } from 'node:util';
 import cassandra from 'cassandra-driver';
-import { Cluster, launchBrowser, newTab } from './fixture.js';
+import { Cluster, launchBrowser, newTab, submitLogin } from './fixture.js';
 import { CLIENT_ID, CONFIDENTIAL, IdentityProvider } from './provider.js';
 
 /** @import { Browser, Page } from 'playwright-core' */
@@ -62,9 +62,8 @@ async function useOpenSession() {
 /** Errors and policy violations in pages. @type {string[]} */
 const incidents = [];
 
-/** @param {import('playwright-core').BrowserContextOptions} settings */
-async function openTab(settings = {}) {
-  const tab = await newTab(browser, settings);
+async function openTab() {
+  const tab = await newTab(browser, {});
   tab.on('pageerror', (error) => incidents.push(String(error.stack)));
   tab.on('console', (message) => /Content Security|Trusted/.test(message.text()) && incidents.push(message.text()));
   return tab;
@@ -236,15 +235,49 @@ test('the console signs in on every node, renews its token and signs out', async
   assert.deepEqual(incidents, []);
 });
 
+test('the console keeps a rotated refresh token without an ID token, and times out', async () => {
+  provider.tokenSeconds = 300;
+  const tab = await openTab();
+  await tab.clock.install();
+  await tab.goto(cluster.url);
+  await tab.getByRole('button', { name: 'Sign in with' }).click();
+  await authenticate(tab, 'ann');
+  await seeRole(tab, 'ann');
+  const endpoint = `${provider.issuer}/token`;
+  await tab.route(endpoint, async (route) => {
+    const response = await route.fetch();
+    await route.fulfill({ response, json: { ...(await response.json()), id_token: undefined } });
+  });
+  async function refresh() {
+    const [response] = await Promise.all([tab.waitForResponse(endpoint), tab.clock.fastForward('05:00')]);
+    const issued = (await response.json()).refresh_token;
+    await tab.waitForFunction(`JSON.stringify(sessionStorage).includes(${JSON.stringify(issued)})`);
+    return { sent: new URLSearchParams(String(response.request().postData())), issued };
+  }
+  const [earlier, later] = [await refresh(), await refresh()];
+  assert.match(String(earlier.sent.get('scope')), /openid/);
+  assert.notEqual(earlier.issued, earlier.sent.get('refresh_token'));
+  assert.equal(later.sent.get('refresh_token'), earlier.issued);
+
+  await tab.clock.fastForward('05:00');
+  await tab.getByText('without activity').waitFor();
+  assert.doesNotMatch(String(await tab.evaluate('JSON.stringify([localStorage, sessionStorage])')), /token/);
+  await tab.getByRole('button', { name: 'Sign in with' }).click();
+  await tab.locator('[name=password]').waitFor(); // although the provider's session is still open
+  await tab.close();
+  provider.tokenSeconds = 3600;
+  assert.deepEqual(incidents, []);
+});
+
 test('the console refuses a code that it has not asked for, and still takes passwords', async () => {
   const password = /^password *= *(.*)$/m.exec(readFileSync(join(authority, '..', 'credentials'), 'utf8'))?.[1] ?? '';
-  const tab = await openTab({ httpCredentials: { username: 'cassandra', password } });
+  const tab = await openTab();
   await tab.goto(cluster.url);
   await tab.getByRole('button', { name: 'Sign in with' }).click();
   await tab.locator('[name=login]').waitFor();
   await tab.goto(`${cluster.url}?code=planted&state=guessed`);
   await tab.getByText('does not belong to a sign-in from this tab').waitFor();
-  await tab.getByRole('button', { name: 'Use a password' }).click();
+  await submitLogin(tab, { username: 'cassandra', password });
   await seeRole(tab, 'cassandra');
   await tab.close();
   for (const path of ['console/session', 'console/../v1/info.js', 'v1/info']) {
