@@ -5,4 +5,4 @@ io.helenus.engine.node.automation.AutomationSettings
 io.helenus.engine.node.upgrade.UpgradeHold
 io.helenus.engine.node.settings.SettingsFeature
 io.helenus.engine.node.statements.NodeStatements$Declarations
-io.helenus.engine.server.console.ConsoleSettings
+io.helenus.engine.node.access.ConsoleSettings

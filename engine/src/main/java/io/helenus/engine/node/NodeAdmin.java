@@ -4,6 +4,7 @@ import static io.helenus.engine.node.service.ShutdownPhase.JOBS;
 
 import io.helenus.engine.config.LiveSettings;
 import io.helenus.engine.maintenance.streaming.Transfers;
+import io.helenus.engine.node.access.ConsoleSettings;
 import io.helenus.engine.node.environment.NodeEncryption;
 import io.helenus.engine.node.monitoring.NodeStatistics;
 import io.helenus.engine.node.options.ClusterOptions;
@@ -43,7 +44,6 @@ import io.helenus.engine.server.admin.routes.TableRoutes;
 import io.helenus.engine.server.admin.routes.TracingRoutes;
 import io.helenus.engine.server.admin.service.AdminService;
 import io.helenus.engine.server.console.ClusterCollector;
-import io.helenus.engine.server.console.ConsoleSettings;
 import io.helenus.engine.server.console.ManualSite;
 import io.helenus.engine.server.console.WebConsole;
 import io.helenus.engine.server.monitoring.sources.ClusterSource;

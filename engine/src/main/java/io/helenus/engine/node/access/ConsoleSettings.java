@@ -1,4 +1,4 @@
-package io.helenus.engine.server.console;
+package io.helenus.engine.node.access;
 
 import io.helenus.engine.config.Feature;
 import io.helenus.engine.config.Setting;
