@@ -335,7 +335,7 @@ describe('the console', () => {
   test('shows slow queries', async () => {
     await press('Run');
     await open('Slow queries');
-    await seeRow('Slow queries', `FROM shop.photos WHERE title = '${SCRIPT}'`, first);
+    await seeRow('Slow queries', 'FROM shop.photos WHERE title = ?', first);
     await screenshot('slow-queries');
   });
 

@@ -11,6 +11,7 @@ import io.helenus.engine.util.budget.RequestAccount;
 import io.helenus.engine.util.http.HttpConnection;
 import io.helenus.engine.util.json.Json;
 import io.helenus.engine.util.metrics.LogText;
+import io.helenus.engine.util.metrics.RedactedException;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPipeline;
@@ -268,7 +269,7 @@ final class AdminConnection extends HttpConnection<FullHttpRequest> {
             answer(e.reason().status(), error(e.getMessage()));
             return;
         } catch (RuntimeException e) {
-            LOG.warn("{} failed", operation, e);
+            LOG.warn("A {} request failed", received.method(), RedactedException.of(e));
             answer(500, error(text(e)));
             return;
         }
@@ -358,7 +359,9 @@ final class AdminConnection extends HttpConnection<FullHttpRequest> {
                         ? client()
                         : LogText.line(work.role(), LOGGED_CHARS_MAX) + " at " + client(),
                 TimeUnit.NANOSECONDS.toMillis(nanos),
-                route.isRestricted() ? "done" : LogText.line(answer.text(), LOGGED_CHARS_MAX));
+                route.isRestricted()
+                        ? "done"
+                        : LogText.line(AdminRequest.loggable(answer), LOGGED_CHARS_MAX));
     }
 
     private String client() {
@@ -373,7 +376,7 @@ final class AdminConnection extends HttpConnection<FullHttpRequest> {
             answer(refused.reason().status(), error(refused.getMessage()));
             return;
         }
-        LOG.warn("{} failed", operation, cause);
+        LOG.warn("{} failed", operation, RedactedException.of(cause));
         answer(500, error(text(cause)));
     }
 

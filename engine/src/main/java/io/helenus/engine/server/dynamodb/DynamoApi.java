@@ -29,6 +29,7 @@ import io.helenus.engine.types.item.InvalidItemException;
 import io.helenus.engine.util.budget.LoopAccount;
 import io.helenus.engine.util.budget.LoopLimits;
 import io.helenus.engine.util.budget.RequestAccount;
+import io.helenus.engine.util.metrics.RedactedException;
 import io.helenus.engine.util.statements.StatementExecution;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RestartException;
@@ -317,7 +318,7 @@ public final class DynamoApi implements AutoCloseable {
                             : ApiException.validation(String.valueOf(e.getMessage()));
             case Throwable e -> {
                 if (logLimiter.permits(e.getClass().getName())) {
-                    LOG.error("A DynamoDB request failed unexpectedly", e);
+                    LOG.error("A DynamoDB request failed unexpectedly", RedactedException.of(e));
                 }
                 yield ApiException.internal("Internal server error; see the node's log");
             }
