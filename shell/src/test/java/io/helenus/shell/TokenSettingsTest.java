@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.helenus.shell.oidc.IdentityProvider;
 import io.helenus.shell.oidc.TokenFile;
 import io.helenus.shell.options.ShellEnvironment;
+import io.helenus.shell.tls.TlsOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +24,10 @@ import org.junit.jupiter.api.io.TempDir;
 /// When a tool logs in with a token. No test connects anywhere.
 final class TokenSettingsTest {
     private static final String TOKEN = "eyJh.eyJi.c";
+
+    private static final ClientSecurity ANONYMOUS =
+            new ClientSecurity(
+                    null, null, TlsOptions.unasked(TlsOptions.Use.PREFERRED, null, true));
 
     @TempDir Path home;
     private final Map<String, String> variables = new HashMap<>();
@@ -65,9 +70,21 @@ final class TokenSettingsTest {
         save(3_600);
         assertThat(security("localhost", null).password()).isEqualTo(TOKEN);
         assertThat(security("127.0.0.1", "ann").password()).isEqualTo("ann");
-        assertThat(security("127.0.0.2", null)).isEqualTo(ClientSecurity.NONE);
+        assertThat(security("127.0.0.2", null)).isEqualTo(ANONYMOUS);
         assertThat(warnings).isEmpty();
-        assertThat(security("db.invalid", null)).isEqualTo(ClientSecurity.NONE);
+        ClientSecurity remote = security("db.invalid", null);
+        assertThat(remote.password()).isEqualTo(TOKEN);
+        assertThat(remote.tls())
+                .isEqualTo(TlsOptions.unasked(TlsOptions.Use.FOR_TOKEN, null, true));
+        Files.writeString(home.resolve(".helenus/cqlshrc"), "[connection]\nssl = false\n");
+        ShellEnvironment environment =
+                ScopedValue.where(ShellEnvironment.VARIABLES, variables)
+                        .call(ShellEnvironment::ofProcess);
+        var given = new ConnectionSettings.Given("db.invalid", null, null, false, null, null);
+        assertThat(
+                        new ConnectionSettings(ConnectionSettings.Client.SHELL, given, environment)
+                                .security("db.invalid", warnings::add))
+                .isEqualTo(ClientSecurity.NONE);
         assertThat(warnings).singleElement().asString().contains("without --ssl");
     }
 
@@ -77,9 +94,9 @@ final class TokenSettingsTest {
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
                 .isEqualTo("rw-------");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r-----"));
-        assertThat(security("127.0.0.1", null)).isEqualTo(ClientSecurity.NONE);
+        assertThat(security("127.0.0.1", null)).isEqualTo(ANONYMOUS);
         save(-1);
-        assertThat(security("127.0.0.1", null)).isEqualTo(ClientSecurity.NONE);
+        assertThat(security("127.0.0.1", null)).isEqualTo(ANONYMOUS);
         assertThat(String.join("\n", warnings))
                 .contains("chmod 600", "has expired", "helenus login")
                 .doesNotContain(TOKEN);
