@@ -109,7 +109,9 @@ def main() -> None:
 
         start(nodes[2], "client_encryption_options.enabled=false", "client_encryption_options.optional=false")
         use_tools(work, NODES[0])
-        use_tools(work, NODES[2])
+        with leaks() as found:
+            use_tools(work, NODES[2])
+        assert found == set(SECRETS)
         for node in plain, *nodes:
             log = (node.data / "logs/helenus.log").read_text()
             assert "Closed the connection" not in log and "Refused a bulk load" not in log, log
