@@ -31,7 +31,7 @@ public final class Layers {
                     "tools",
                     words("engine shell cql sstable commitlog gossip tls"),
                     "kafka",
-                    words("tools engine cql"),
+                    words("tools shell engine cql tls"),
                     "junit",
                     words("engine cql"));
 
