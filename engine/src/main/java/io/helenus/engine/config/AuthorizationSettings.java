@@ -99,6 +99,7 @@ final class AuthorizationSettings {
                 isOn(values, network),
                 isOn(values, cidr) ? values.get(cidrMode) : CidrMode.OFF,
                 values.get(cidrSuperusers),
-                !authentication.isEnabled() && AuthenticationSettings.exposedAddresses(values).isEmpty());
+                !authentication.isEnabled()
+                        && AuthenticationSettings.exposedAddresses(values).isEmpty());
     }
 }

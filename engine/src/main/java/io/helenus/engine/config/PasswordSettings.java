@@ -45,7 +45,7 @@ public final class PasswordSettings {
                         ValueKind.durations(Duration.ZERO, Duration.ofSeconds(10)),
                         Duration.ofSeconds(1));
         allowsTrivial = Setting.of("allow_trivial_passwords", ValueKind.booleans(), false);
-        allowsCleartext = 
+        allowsCleartext =
                 Setting.derived(
                         "allow_cleartext_passwords",
                         ValueKind.booleans(),

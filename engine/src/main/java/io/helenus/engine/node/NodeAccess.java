@@ -1,14 +1,13 @@
 package io.helenus.engine.node;
 
-import io.helenus.engine.util.background.Next;
-import io.helenus.engine.cluster.metadata.ClusterMetadata;
-import io.helenus.engine.config.PasswordSettings;
 import io.helenus.engine.cluster.auth.AuthTables;
 import io.helenus.engine.cluster.auth.Authorizer;
 import io.helenus.engine.cluster.auth.service.PagingKeyUpgrade;
 import io.helenus.engine.cluster.auth.service.RoleService;
 import io.helenus.engine.cluster.messaging.LogLimiter;
+import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.config.LiveSettings;
+import io.helenus.engine.config.PasswordSettings;
 import io.helenus.engine.config.SettingScope;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.node.environment.NodeEnvironment;
@@ -40,6 +39,7 @@ import io.helenus.engine.server.authentication.TokenLogins;
 import io.helenus.engine.server.bulkload.StreamSecurity;
 import io.helenus.engine.server.oidc.OidcOptions;
 import io.helenus.engine.util.background.BackgroundTasks;
+import io.helenus.engine.util.background.Next;
 import io.helenus.engine.util.clock.MonotonicClock;
 import io.helenus.engine.util.clock.WallClock;
 import io.helenus.engine.util.metrics.registry.MetricSnapshot;
@@ -281,7 +281,9 @@ final class NodeAccess implements NodeService {
                             options.dataDirectory(),
                             System.getenv(),
                             random);
-            setup.checkPassword(options.settings().passwordPolicy(), !options.settings().exposedAddresses().isEmpty());
+            setup.checkPassword(
+                    options.settings().passwordPolicy(),
+                    !options.settings().exposedAddresses().isEmpty());
             unfinished = attempt(setup) ? null : setup;
         }
     }

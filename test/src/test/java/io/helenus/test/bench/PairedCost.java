@@ -1,21 +1,19 @@
 package io.helenus.test.bench;
 
-import javax.net.ssl.TrustManagerFactory;
-import javax.net.ssl.SSLContext;
-import java.security.cert.CertificateFactory;
-import java.security.KeyStore;
-import java.security.GeneralSecurityException;
-import java.io.InputStream;
 import com.datastax.oss.driver.api.core.ConsistencyLevel;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.CqlSessionBuilder;
 import com.datastax.oss.driver.api.core.cql.PreparedStatement;
 import com.datastax.oss.driver.api.core.cql.Statement;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.CertificateFactory;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -23,6 +21,8 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
 
 /// Compares the CPU that two running nodes or clusters spend on prepared writes and reads, at `QUORUM`. Short slices of load
 /// alternate between them, so both see the same machine. With a password, the client logs in to the second as the role
@@ -37,7 +37,10 @@ final class PairedCost {
     private static final ByteBuffer VALUE = ByteBuffer.allocate(100);
 
     private record Server(
-            CqlSession session, List<String> pids, PreparedStatement write, PreparedStatement read) {
+            CqlSession session,
+            List<String> pids,
+            PreparedStatement write,
+            PreparedStatement read) {
         static Server of(CqlSession session, String pids) {
             return new Server(
                     session,
@@ -56,7 +59,8 @@ final class PairedCost {
 
     private PairedCost() {}
 
-    public static void main(String[] arguments) throws IOException, InterruptedException, GeneralSecurityException {
+    public static void main(String[] arguments)
+            throws IOException, InterruptedException, GeneralSecurityException {
         int slices = Integer.parseInt(arguments[4]);
         CqlSessionBuilder second = BenchSession.builder(new InetSocketAddress(arguments[2], PORT));
         if (arguments.length > 5) {
@@ -79,11 +83,13 @@ final class PairedCost {
         }
     }
 
-    private static SSLContext trusting(Path authority) throws IOException, GeneralSecurityException {
+    private static SSLContext trusting(Path authority)
+            throws IOException, GeneralSecurityException {
         KeyStore store = KeyStore.getInstance("PKCS12");
         store.load(null, null);
         try (InputStream in = Files.newInputStream(authority)) {
-            store.setCertificateEntry("ca", CertificateFactory.getInstance("X.509").generateCertificate(in));
+            store.setCertificateEntry(
+                    "ca", CertificateFactory.getInstance("X.509").generateCertificate(in));
         }
         TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
         trust.init(store);
@@ -131,7 +137,10 @@ final class PairedCost {
         for (int key = 0; key < ROWS; key++) {
             free.acquire();
             var _ =
-                    session.executeAsync(statements.apply(key).setConsistencyLevel(ConsistencyLevel.QUORUM))
+                    session.executeAsync(
+                                    statements
+                                            .apply(key)
+                                            .setConsistencyLevel(ConsistencyLevel.QUORUM))
                             .whenComplete((_, failure) -> {
                                 failed.addAndGet(failure == null ? 0 : 1);
                                 free.release();

@@ -3,9 +3,9 @@ package io.helenus.test.login;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.datastax.oss.driver.api.core.DriverException;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.CqlSessionBuilder;
+import com.datastax.oss.driver.api.core.DriverException;
 import io.helenus.engine.Helenus;
 import io.helenus.testing.TestAuthority;
 import io.helenus.tls.KeyStoreSource;

@@ -1,13 +1,13 @@
 package io.helenus.engine.cluster.auth;
 
-import org.jspecify.annotations.Nullable;
-import io.helenus.engine.error.CqlException;
 import at.favre.lib.crypto.bcrypt.BCrypt;
 import at.favre.lib.crypto.bcrypt.LongPasswordStrategies;
+import io.helenus.engine.error.CqlException;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /// Hashes and verifies passwords with bcrypt, in the format of Cassandra's `salted_hash`. Each call takes about 0.1 s
 /// of CPU, so event loops must not call it.

@@ -108,7 +108,8 @@ public record PasswordPolicy(
         String weakness = TrivialPasswords.weakness(password, role, lengthMin);
         return weakness == null
                 ? null
-                : weakness + ". Choose one that is hard to guess, or set allow_trivial_passwords for tests";
+                : weakness
+                        + ". Choose one that is hard to guess, or set allow_trivial_passwords for tests";
     }
 
     /// @return warnings for the client

@@ -1,10 +1,10 @@
 package io.helenus.engine.cluster.auth;
 
-import java.util.stream.Stream;
 import java.util.Collection;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The subject of every permission check: the role that a client has logged in as, and the *session roles* that the

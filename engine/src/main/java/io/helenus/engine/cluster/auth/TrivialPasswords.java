@@ -58,6 +58,7 @@ final class TrivialPasswords {
     private static boolean isPattern(String text) {
         String reversed = new StringBuilder(text).reverse().toString();
         return REPETITION.matcher(text).matches()
-                || SEQUENCES.stream().anyMatch(each -> each.contains(text) || each.contains(reversed));
+                || SEQUENCES.stream()
+                        .anyMatch(each -> each.contains(text) || each.contains(reversed));
     }
 }

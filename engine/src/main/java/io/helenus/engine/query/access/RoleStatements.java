@@ -1,7 +1,5 @@
 package io.helenus.engine.query.access;
 
-import io.helenus.engine.cluster.auth.Principal;
-import io.helenus.engine.cluster.auth.Role;
 import io.helenus.cql.PasswordRedaction;
 import io.helenus.cql.ast.AccessKeyStatement;
 import io.helenus.cql.ast.AuthStatement;
@@ -15,7 +13,9 @@ import io.helenus.engine.cluster.auth.Expiry;
 import io.helenus.engine.cluster.auth.PasswordHashes;
 import io.helenus.engine.cluster.auth.PasswordPolicy;
 import io.helenus.engine.cluster.auth.Permission;
+import io.helenus.engine.cluster.auth.Principal;
 import io.helenus.engine.cluster.auth.Resource;
+import io.helenus.engine.cluster.auth.Role;
 import io.helenus.engine.cluster.auth.RoleCatalog;
 import io.helenus.engine.cluster.auth.RoleChange;
 import io.helenus.engine.error.Callbacks;
@@ -225,7 +225,8 @@ public final class RoleStatements {
             if (refusal != null) {
                 throw CqlException.invalid("The password was not set: " + refusal);
             }
-            // A new salt would close the role's connections whenever a script sets the same password again.
+            // A new salt would close the role's connections whenever a script sets the same
+            // password again.
             String current = role.passwordHash();
             return current != null && PasswordHashes.matches(password.text(), current)
                     ? current

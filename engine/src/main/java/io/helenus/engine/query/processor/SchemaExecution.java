@@ -1,7 +1,5 @@
 package io.helenus.engine.query.processor;
 
-import io.helenus.engine.util.statements.StatementText;
-import io.helenus.engine.query.access.UnenforcedRules;
 import io.helenus.cql.ast.Describe;
 import io.helenus.cql.ast.SchemaStatement;
 import io.helenus.engine.cluster.auth.Authorizer;
@@ -14,6 +12,7 @@ import io.helenus.engine.query.RequestHandler.Outcome;
 import io.helenus.engine.query.SchemaAuthority;
 import io.helenus.engine.query.access.RoleStatements;
 import io.helenus.engine.query.access.SchemaPermissions;
+import io.helenus.engine.query.access.UnenforcedRules;
 import io.helenus.engine.query.guardrails.Feature;
 import io.helenus.engine.query.restore.RestoreStatement;
 import io.helenus.engine.query.restore.TableRestorer;
@@ -27,6 +26,7 @@ import io.helenus.engine.schema.SchemaChange;
 import io.helenus.engine.schema.describe.DescribeResult;
 import io.helenus.engine.util.clock.WallClock;
 import io.helenus.engine.util.metrics.LogText;
+import io.helenus.engine.util.statements.StatementText;
 import io.helenus.sstable.model.ByteWriter;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package io.helenus.engine.server.authentication;
 
+import io.helenus.engine.server.oidc.SignIn;
 import io.helenus.engine.util.tls.TlsSessions;
 import io.netty.channel.Channel;
 import java.net.InetAddress;
-import io.helenus.engine.server.oidc.SignIn;
 import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
 import java.util.List;

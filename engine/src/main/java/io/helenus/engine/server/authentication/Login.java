@@ -1,8 +1,8 @@
 package io.helenus.engine.server.authentication;
 
-import io.netty.util.concurrent.Future;
 import io.helenus.engine.cluster.auth.Principal;
 import io.helenus.engine.error.CqlException;
+import io.netty.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
 /// A client that has been admitted. Any thread; no method blocks.

@@ -20,7 +20,8 @@ final class PublicAddresses {
                             "192.168.0.0/16",
                             "100.64.0.0/10",
                             "fc00::/7",
-                            // documentation, benchmarks and class E, which some container networks use
+                            // documentation, benchmarks and class E, which some container networks
+                            // use
                             "192.0.2.0/24",
                             "198.51.100.0/24",
                             "203.0.113.0/24",

@@ -1,6 +1,5 @@
 package io.helenus.engine.server.authentication;
 
-import java.net.InetAddress;
 import io.helenus.engine.cluster.auth.Authorizer;
 import io.helenus.engine.cluster.auth.Expiry;
 import io.helenus.engine.cluster.auth.PasswordHashes;
@@ -17,6 +16,7 @@ import io.helenus.engine.server.oidc.TokenException;
 import io.helenus.engine.util.clock.MonotonicClock;
 import io.helenus.engine.util.clock.WallClock;
 import io.helenus.engine.util.metrics.LogText;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;

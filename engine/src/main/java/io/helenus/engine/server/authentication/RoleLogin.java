@@ -109,7 +109,8 @@ final class RoleLogin implements Login {
             long expiry = proof.expiryMillis(catalog, role);
             if (expiry == LoginProof.REVOKED) {
                 revocation =
-                        "The credentials of role %s have changed; log in again".formatted(principal);
+                        "The credentials of role %s have changed; log in again"
+                                .formatted(principal);
             } else if (node.nowMillis.getAsLong() >= expiry) {
                 isExpired = true;
             }

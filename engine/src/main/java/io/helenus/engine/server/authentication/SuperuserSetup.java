@@ -1,7 +1,7 @@
 package io.helenus.engine.server.authentication;
 
-import io.helenus.engine.cluster.auth.PasswordPolicy;
 import io.helenus.engine.cluster.auth.PasswordHashes;
+import io.helenus.engine.cluster.auth.PasswordPolicy;
 import io.helenus.engine.cluster.auth.Role;
 import io.helenus.engine.cluster.auth.RoleChange;
 import io.helenus.engine.cluster.auth.Roles;
@@ -75,7 +75,8 @@ public final class SuperuserSetup {
                         : null;
         if (refusal != null) {
             throw new IOException(
-                    "%s cannot be the superuser's password: %s".formatted(PASSWORD_VARIABLE, refusal));
+                    "%s cannot be the superuser's password: %s"
+                            .formatted(PASSWORD_VARIABLE, refusal));
         }
     }
 

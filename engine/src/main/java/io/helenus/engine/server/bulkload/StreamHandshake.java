@@ -1,6 +1,5 @@
 package io.helenus.engine.server.bulkload;
 
-import io.netty.channel.Channel;
 import io.helenus.engine.cluster.messaging.LogLimiter;
 import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.error.CqlException;
@@ -14,6 +13,7 @@ import io.helenus.engine.util.tls.TlsSessions;
 import io.helenus.sstable.model.ByteWriter;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
@@ -142,7 +142,9 @@ final class StreamHandshake extends ByteToMessageDecoder {
     /// The sender requires TLS, or takes it if it is offered. Earlier senders omit the second flag.
     private boolean wantsTls(ByteBuffer start) {
         return start.get() != 0
-                || (start.hasRemaining() && start.get() != 0 && security.tls().options().isEnabled());
+                || (start.hasRemaining()
+                        && start.get() != 0
+                        && security.tls().options().isEnabled());
     }
 
     private static StreamException tooLarge() {
@@ -218,7 +220,11 @@ final class StreamHandshake extends ByteToMessageDecoder {
         admitted.accept(context.pipeline(), new StreamClient(security, login, client));
         context.pipeline().remove(this);
         Channel channel = context.channel();
-        login.onEnd(channel.closeFuture(), channel::close);
+        login.onEnd(
+                channel.closeFuture(),
+                () -> {
+                    var _ = channel.close();
+                });
     }
 
     private void loginFailed(ChannelHandlerContext context, Throwable failure) {

@@ -1,10 +1,10 @@
 package io.helenus.engine.server.transport;
 
-import io.netty.channel.EventLoop;
-import io.helenus.engine.query.clients.ConnectionHandle;
 import io.helenus.engine.error.Callbacks;
+import io.helenus.engine.query.clients.ConnectionHandle;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
+import io.netty.channel.EventLoop;
 import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.ssl.SslHandler;
 import java.util.concurrent.TimeUnit;
@@ -36,7 +36,9 @@ public final class LingeringClose {
                     connection.drain();
                     var _ =
                             loop.schedule(
-                                    connection::close, ConnectionHandle.CLOSE_SECONDS, TimeUnit.SECONDS);
+                                    connection::close,
+                                    ConnectionHandle.CLOSE_SECONDS,
+                                    TimeUnit.SECONDS);
                 });
     }
 

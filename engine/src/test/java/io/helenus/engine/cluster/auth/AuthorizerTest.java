@@ -48,7 +48,9 @@ class AuthorizerTest {
                     }
                 };
         return new Authorizer(
-                new AuthorizerOptions(true, false, false, mode, checksSuperusers, false), roles, "dc1");
+                new AuthorizerOptions(true, false, false, mode, checksSuperusers, false),
+                roles,
+                "dc1");
     }
 
     @Test

@@ -48,8 +48,10 @@ class PasswordPolicyTest {
 
     @ParameterizedTest
     @CsvSource({
-        "'', fewer than 8", "Xk7?mPz, fewer than 8", "aaaaaaaaaaaa, repetition", "Ab1!Ab1!Ab1!, repetition",
-        "12345678, sequence", "POIUYTREW, sequence", "billing_app, role's name", "Billing_App2027, role's name",
+        "'', fewer than 8", "Xk7?mPz, fewer than 8", "aaaaaaaaaaaa, repetition",
+                "Ab1!Ab1!Ab1!, repetition",
+        "12345678, sequence", "POIUYTREW, sequence", "billing_app, role's name",
+                "Billing_App2027, role's name",
         "cassandra, common", "Password1!, common", "secret123456, common", "adminadmin, common"
     })
     void aTrivialPasswordIsRefusedWithoutAPolicy(String password, String reason) {
@@ -65,8 +67,12 @@ class PasswordPolicyTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "correct horse battery staple", "a long secret", "cassandra never lies", "k3v9x0qa",
-                "73910482", "правильная лошадь батарейка"
+                "correct horse battery staple",
+                "a long secret",
+                "cassandra never lies",
+                "k3v9x0qa",
+                "73910482",
+                "правильная лошадь батарейка"
             })
     void aPassphraseNeedsNoClassesOfCharacters(String password) {
         assertThat(policy("validator_class_name=").refusal(password, "a", false)).isNull();

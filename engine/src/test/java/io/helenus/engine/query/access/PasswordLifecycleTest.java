@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.util.Arrays;
 import at.favre.lib.crypto.bcrypt.BCrypt;
 import io.helenus.engine.Helenus;
 import io.helenus.engine.query.PeerConnection;
@@ -17,6 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -96,7 +96,11 @@ final class PasswordLifecycleTest {
             advance(Duration.ofMinutes(119));
             assertThat(run(open, "LIST ROLES")).contains("overlap_until");
             try (PeerConnection replaced = SecuredNodes.logIn(node, "app")) {
-                assertThat(run(open, "ALTER ROLE app WITH PASSWORD = '%s' AND OVERLAP = 1m".formatted(NEW)))
+                assertThat(
+                                run(
+                                        open,
+                                        "ALTER ROLE app WITH PASSWORD = '%s' AND OVERLAP = 1m"
+                                                .formatted(NEW)))
                         .contains("done");
                 advance(Duration.ofMinutes(2));
                 assertThat(replaced.awaitClose()).isTrue();

@@ -69,7 +69,8 @@ final class UnenforcedRulesTest {
         assertThat(options(passwords)).isEqualTo(all);
         assertThat(options(passwords, "cidr_authorizer=CassandraCIDRAuthorizer")).isEqualTo(all);
         assertThat(options(passwords, "authorizer=AllowAllAuthorizer"))
-                .isEqualTo(new AuthorizerOptions(false, false, true, CidrMode.ENFORCE, false, false));
+                .isEqualTo(
+                        new AuthorizerOptions(false, false, true, CidrMode.ENFORCE, false, false));
         assertThat(options("listen_address=192.0.2.1").isLocalAndOpen()).isFalse();
     }
 
@@ -86,7 +87,10 @@ final class UnenforcedRulesTest {
 
             assertThat(run(admin, "ALTER ROLE cassandra WITH " + DATACENTERS))
                     .contains("is refused", "a superuser has access to all data centres");
-            assertThat(run(admin, "CREATE ROLE r WITH SUPERUSER = true AND ACCESS FROM CIDRS {'a'}"))
+            assertThat(
+                            run(
+                                    admin,
+                                    "CREATE ROLE r WITH SUPERUSER = true AND ACCESS FROM CIDRS {'a'}"))
                     .contains("is refused", "cidr_checks_for_superusers is false");
         }
     }
@@ -117,10 +121,12 @@ final class UnenforcedRulesTest {
                         .contains("would not be enforced", "authorizer is " + step[1]);
             }
             assertThat(run(admin, "LIST ALL PERMISSIONS OF app")).doesNotContain("ks.t");
-            assertThat(run(admin, "ALTER ROLE app WITH ACCESS TO ALL DATACENTERS")).contains("done");
+            assertThat(run(admin, "ALTER ROLE app WITH ACCESS TO ALL DATACENTERS"))
+                    .contains("done");
             assertThat(run(admin, "ALTER TABLE ks.t ALTER v DROP MASKED")).doesNotContain("!");
             assertThat(run(app, READ)).contains("real");
-            assertThat(app.query(GRANT).lines()).containsExactly(denied("app", "AUTHORIZE", "ks.t"));
+            assertThat(app.query(GRANT).lines())
+                    .containsExactly(denied("app", "AUTHORIZE", "ks.t"));
         }
     }
 

@@ -3,13 +3,13 @@ package io.helenus.engine.server.authentication;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.helenus.engine.config.Machine;
-import io.helenus.engine.config.Settings;
-import io.helenus.engine.cluster.auth.PasswordPolicy;
 import io.helenus.engine.cluster.auth.PasswordHashes;
+import io.helenus.engine.cluster.auth.PasswordPolicy;
 import io.helenus.engine.cluster.auth.RoleCatalog;
 import io.helenus.engine.cluster.auth.RoleChange;
 import io.helenus.engine.cluster.auth.Roles;
+import io.helenus.engine.config.Machine;
+import io.helenus.engine.config.Settings;
 import io.helenus.engine.server.audit.AuditLog;
 import io.helenus.engine.server.audit.AuditOptions;
 import java.io.IOException;
@@ -70,7 +70,8 @@ class SuperuserSetupTest {
     void aGivenPasswordIsCheckedOnlyIfItIsNeeded() throws IOException {
         PasswordPolicy policy = Settings.defaults(Machine.ofProcess()).passwordPolicy();
         SuperuserSetup trivial = setup(first, Map.of("HELENUS_SUPERUSER_PASSWORD", "cassandra"));
-        SuperuserSetup tooLong = setup(second, Map.of("HELENUS_SUPERUSER_PASSWORD", "é".repeat(36)));
+        SuperuserSetup tooLong =
+                setup(second, Map.of("HELENUS_SUPERUSER_PASSWORD", "é".repeat(36)));
 
         assertThatThrownBy(() -> trivial.checkPassword(policy, true))
                 .hasMessageContainingAll("HELENUS_SUPERUSER_PASSWORD", "common password");

@@ -3,8 +3,6 @@ package io.helenus.engine.server.transport;
 import static io.helenus.engine.server.transport.HandshakeTest.assertProtocolError;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import java.net.InetAddress;
 import com.datastax.oss.protocol.internal.Message;
 import com.datastax.oss.protocol.internal.request.AuthResponse;
 import com.datastax.oss.protocol.internal.request.Options;
@@ -33,6 +31,7 @@ import io.helenus.engine.server.authentication.AuthenticatorKind;
 import io.helenus.engine.server.authentication.LoginThrottle;
 import io.helenus.engine.server.authentication.RoleAuthenticator;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -49,6 +48,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Logins on the wire, and what a connection may do before and after.

@@ -1,16 +1,12 @@
 package io.helenus.tools.command.backup;
 
-import java.util.HashSet;
-import java.util.Set;
-import io.helenus.engine.query.access.UnenforcedRules;
-import java.nio.ByteBuffer;
-import java.util.Map;
 import com.datastax.oss.driver.api.core.ConsistencyLevel;
 import com.datastax.oss.driver.api.core.DriverException;
 import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.servererrors.QueryValidationException;
 import io.helenus.engine.backup.BackupException;
+import io.helenus.engine.query.access.UnenforcedRules;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.ReplicationParams;
 import io.helenus.engine.schema.TableSchema;
@@ -23,10 +19,14 @@ import io.helenus.tools.lib.client.DriverFailures;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
+import java.nio.ByteBuffer;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -59,9 +59,12 @@ record TargetCluster(
         var statement =
                 SimpleStatement.newInstance(cql)
                         .setCustomPayload(
-                                Map.of(UnenforcedRules.RESTORE_PAYLOAD_KEY, ByteBuffer.allocate(0)));
+                                Map.of(
+                                        UnenforcedRules.RESTORE_PAYLOAD_KEY,
+                                        ByteBuffer.allocate(0)));
         try {
-            for (String warning : contact.session().execute(statement).getExecutionInfo().getWarnings()) {
+            for (String warning :
+                    contact.session().execute(statement).getExecutionInfo().getWarnings()) {
                 warnings.println("Warning: " + warning);
             }
             return null;

@@ -2,14 +2,14 @@ package io.helenus.tools.command.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// A restore keeps the rules that a client could not create on its target.
 @Tag("ci")
@@ -52,8 +52,7 @@ final class UnenforcedRestoreTest {
 
             assertThat(throughTool ? node.runWithoutAdminPort(0, line) : node.run(0, line))
                     .containsOnlyOnce("GRANT is stored, but not enforced")
-                    .contains(
-                            "ACCESS TO DATACENTERS is stored, but not enforced");
+                    .contains("ACCESS TO DATACENTERS is stored, but not enforced");
             assertThat(node.rows("LIST ALL PERMISSIONS OF app").toString()).contains("k.t");
             assertThat(node.rows("LIST ROLES OF app").toString()).contains("datacenter1");
             assertThat(node.rows("DESCRIBE TABLE k.t").toString()).contains("MASKED WITH");
