@@ -78,15 +78,41 @@ public final class ClientHolder implements AutoCloseable {
     /// Replaces the connection if its token has been renewed, which happens before the token expires. The node would
     /// otherwise close the connection at a random time, perhaps while a statement is sent. Call it between commands.
     public void renewLogin() {
+        String renewed = renewedToken();
+        try {
+            if (renewed != null) {
+                reconnect(target.host(), target.port(), target.username(), target.password());
+                token = renewed;
+            }
+        } catch (CqlException _) {
+            // The old connection may still work. If it does not, the statement reports the cause.
+        }
+    }
+
+    /// Waits until a command has no request in flight.
+    @FunctionalInterface
+    public interface Drain {
+        void await() throws InterruptedException;
+    }
+
+    /// Like [#renewLogin], but during a command, whose session and prepared statements stay valid. It takes a second.
+    public void renewLoginInSession(Drain drain) throws InterruptedException {
+        String renewed = renewedToken();
+        if (renewed != null) {
+            drain.await();
+            DriverClient.reopenConnections(client.session(), target.connectTimeout());
+            token = renewed;
+        }
+    }
+
+    /// Null unless the token file has another token than the connection.
+    private @Nullable String renewedToken() {
         TokenFile tokens = target.tokens();
         try {
             String current = tokens == null ? null : tokens.token();
-            if (current != null && !current.equals(token)) {
-                reconnect(target.host(), target.port(), target.username(), target.password());
-                token = current;
-            }
-        } catch (IOException | CqlException _) {
-            // The old connection may still work. If it does not, the statement reports the cause.
+            return Objects.equals(current, token) ? null : current;
+        } catch (IOException _) {
+            return null; // a statement reports it, once the node has closed the connection
         }
     }
 

@@ -17,9 +17,12 @@ import com.datastax.oss.driver.api.core.metadata.EndPoint;
 import com.datastax.oss.driver.api.core.metadata.Node;
 import com.datastax.oss.driver.api.core.metadata.TokenMap;
 import com.datastax.oss.driver.api.core.servererrors.CoordinatorException;
+import com.datastax.oss.driver.internal.core.channel.DriverChannel;
 import com.datastax.oss.driver.internal.core.connection.ConstantReconnectionPolicy;
 import com.datastax.oss.driver.internal.core.loadbalancing.DcInferringLoadBalancingPolicy;
 import com.datastax.oss.driver.internal.core.metadata.DefaultEndPoint;
+import com.datastax.oss.driver.internal.core.pool.ChannelPool;
+import com.datastax.oss.driver.internal.core.session.DefaultSession;
 import com.datastax.oss.driver.internal.core.time.ServerSideTimestampGenerator;
 import io.helenus.shell.client.ClientFactory.Target;
 import io.helenus.shell.client.CqlClient.Column;
@@ -208,6 +211,25 @@ public final class DriverClient implements CqlClient {
                         && all.getAllErrors().values().stream()
                                 .flatMap(List::stream)
                                 .noneMatch(CoordinatorException.class::isInstance));
+    }
+
+    /// Closes a session's connection, and waits until the driver has opened the next one or the time is up.
+    static void reopenConnections(CqlSession session, Duration timeout)
+            throws InterruptedException {
+        Duration step = Duration.ofMillis(50);
+        for (ChannelPool pool : ((DefaultSession) session).getPools().values()) {
+            DriverChannel old = pool.next();
+            if (old != null) {
+                var _ = old.close();
+            }
+            for (long left = timeout.plus(RECONNECT_DELAY).dividedBy(step); left > 0; left--) {
+                DriverChannel next = pool.next();
+                if (next != null && !next.equals(old)) {
+                    break;
+                }
+                Thread.sleep(step);
+            }
+        }
     }
 
     /// The driver only logs why it cannot log in again.

@@ -2,6 +2,7 @@ package io.helenus.shell.copy;
 
 import com.datastax.oss.driver.api.core.ConsistencyLevel;
 import com.datastax.oss.driver.api.core.CqlSession;
+import io.helenus.shell.client.ClientHolder;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// @param file null for standard input or output; for an import, a comma-separated list that may have wildcards
 /// @param options by lower-case name, known ([CopyOption]) or not: those of the configuration files, overridden by
 ///     those of the command
-/// @param session connected to the same node as the shell
+/// @param connection the shell's
 public record CopyRequest(
         boolean isImport,
         String keyspace,
@@ -21,10 +22,14 @@ public record CopyRequest(
         List<String> columns,
         @Nullable String file,
         Map<String, String> options,
-        CqlSession session,
+        ClientHolder connection,
         ConsistencyLevel consistency) {
     public CopyRequest {
         columns = List.copyOf(columns);
         options = Map.copyOf(options);
+    }
+
+    public CqlSession session() {
+        return connection.client().session();
     }
 }

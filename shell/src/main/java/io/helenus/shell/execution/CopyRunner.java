@@ -58,7 +58,7 @@ final class CopyRunner {
                                         copy.options(),
                                         copy.isImport(),
                                         ":" + keyspace + "." + copy.table()),
-                                holder.client().session(),
+                                holder,
                                 settings.consistency),
                         console);
     }

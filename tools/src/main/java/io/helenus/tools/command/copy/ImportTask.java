@@ -253,6 +253,9 @@ final class ImportTask {
         if (ahead > 0) {
             Thread.sleep((long) (1000 * ahead));
         }
+        // If the node closed the connection of an expired token, counter updates in flight could
+        // not be retried.
+        request.connection().renewLoginInSession(this::awaitResponses);
         rowsSent += converted.chunk().records().size();
         for (Batch batch : converted.batches()) {
             // Retries go first, which bounds their number.
