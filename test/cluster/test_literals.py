@@ -21,18 +21,21 @@ from harness import SecureCluster, helenus, wait_until, workspace
 NODES = [f"127.0.203.{number}" for number in (11, 12, 13)]
 VALUE, NUMBER = "plantedvalue", 4111111111111111
 PLANTED = re.compile(f"(?im)^.*(planted|{b'planted'.hex()}|{NUMBER}).*$")
-MONITOR = ("monitor", "A-long-Secret-27")
+APP, MONITOR = ("app", "Another-Secret-28"), ("monitor", "A-long-Secret-27")
 KEY = f"k = '{VALUE}'"
 SCHEMA = [
     "CREATE KEYSPACE ks WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 2}",
-    f"CREATE TABLE ks.t (k text, c bigint, s set<text>, v text, n bigint CHECK n != {NUMBER},"
-    " PRIMARY KEY (k, c))",
+    "CREATE TABLE ks.t (k text, c bigint, s set<text>, v text, PRIMARY KEY (k, c))",
+    f"CREATE TABLE ks.checked (k text PRIMARY KEY, n bigint CHECK n != {NUMBER})",
     "CREATE TABLE ks.visits (k text PRIMARY KEY, n counter)",
     "CREATE MATERIALIZED VIEW ks.mv AS SELECT k, c, v FROM ks.t WHERE k IS NOT NULL AND c IS NOT NULL"
     " PRIMARY KEY (c, k)",
     "CREATE FUNCTION ks.number(a text) CALLED ON NULL INPUT RETURNS int LANGUAGE java"
     " AS $$return Integer.parseInt(a);$$",
     f"CREATE ROLE monitor WITH LOGIN = true AND PASSWORD = '{MONITOR[1]}'",
+    f"CREATE ROLE app WITH LOGIN = true AND PASSWORD = '{APP[1]}'",
+    "GRANT ALL ON KEYSPACE ks TO app",
+    "GRANT EXECUTE ON ALL FUNCTIONS TO app",
     *[f"GRANT SELECT ON {each} TO monitor"
       for each in ("ALL MBEANS", "KEYSPACE system", "KEYSPACE system_views", "KEYSPACE system_traces")],
 ]
@@ -52,7 +55,7 @@ VALID = [
 FAILING = [
     f"SELECT * FROM ks.t WHERE {KEY}",  # tombstones
     f"SELECT ks.number(k) FROM ks.t WHERE k = '{VALUE}3'",
-    f"INSERT INTO ks.t (k, c, n) VALUES ('{VALUE}', 1, {NUMBER})",
+    f"INSERT INTO ks.checked (k, n) VALUES ('{VALUE}', {NUMBER})",
     f"SELECT * FROM ks.t WHERE k = {VALUE}",
     f'SELECT * FROM ks.t WHERE k = "{VALUE}"',
     f"SELECT * FROM ks.t WHERE k = 'a' AND c = '{VALUE}'",
@@ -74,7 +77,7 @@ def cluster() -> Iterator[SecureCluster]:
             session.execute(statement)
         for node in NODES:
             nodes.admin(node, "logging", {"logger": "io.helenus", "level": "DEBUG"})
-        plant(session)
+        plant(nodes.connect(APP))  # guardrails do not apply to a superuser
         for node in NODES:
             nodes.admin(node, "compact/range", {"keyspace": "ks", "tables": ["t"], "key": VALUE})
             nodes.admin(node, "views/check", {"keyspace": "ks", "view": "mv"})
@@ -99,10 +102,9 @@ def text_of(session: Any, query: str, **options: object) -> str:
 
 def test_the_logs_and_the_archive_have_no_value(cluster: SecureCluster, tmp_path: Path) -> None:
     def logs() -> str:
-        return "".join(log.read_text() for log in cluster.directory.rglob("*.log")
-                       if log.parent.name != "commitlog")
+        return "".join(log.read_text() for log in cluster.directory.glob("*/logs/*.log"))
 
-    wait_until("a slow read is logged", lambda: re.search("Slow: .*: SELECT .* FROM ks.t WHERE", logs()))
+    wait_until("a slow statement is logged", lambda: re.search(r"Slow: .* ks\.t .*\?", logs()))
     for part in ("tombstone cells for query SELECT * FROM ks.t WHERE k = ?", "query aborted", "Guardrail",
                  "local read size warnings", "WITH comment = ?", "POST /v1/compact/range"):
         assert part in logs()

@@ -12,10 +12,13 @@ import io.helenus.shell.input.Prompts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Sessions typed at a terminal that edits lines, up to its end of input (Ctrl-D).
@@ -130,6 +133,20 @@ class InteractiveShellTest {
         shell.variables.put("CQL_HISTORY", file.toString());
         type("SELECT id FROM t;\n");
         assertThat(file).hasContent("SELECT id FROM t;");
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void aNewOrExistingHistoryFileIsPrivate() throws IOException {
+        Path file = folder.resolve("history");
+        var ownerOnly = PosixFilePermissions.fromString("rw-------");
+        shell.variables.put("CQL_HISTORY", file.toString());
+        type("SELECT id FROM t;\n");
+        assertThat(Files.getPosixFilePermissions(file)).isEqualTo(ownerOnly);
+
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
+        type("SELECT id FROM t;\n");
+        assertThat(Files.getPosixFilePermissions(file)).isEqualTo(ownerOnly);
     }
 
     @Test

@@ -66,6 +66,11 @@ final class UndecodableRegisterTest {
         assertThat(undecodable(script.node(1))).isOne();
         assertThat(script.failure(script.node(1), QUORUM, "SELECT l FROM x WHERE p = 0").message())
                 .contains("transaction state in system.paxos", "ks.x");
+        // The log has only the token.
+        String byToken =
+                "SELECT cf_id FROM system.paxos WHERE token(row_key) = -3485513579396041028";
+        assertThat(script.execute(script.node(1), ONE, byToken))
+                .contains(onRegister(script, 1, "SELECT cf_id FROM system.paxos").getFirst());
 
         script.startAll();
         for (int i = 0; i < 3; i++) {
