@@ -41,8 +41,7 @@ def check_start(node: Server) -> None:
     def is_ready() -> bool:
         assert node.is_running(), node.output.read_text()
         with suppress(ConnectionError), socket.create_connection((NODE, 9180)):
-            status, body = get("/metrics")
-            assert status in ("401", "503") and "helenus_" not in body, body
+            assert get("/metrics") in (("503", "not ready\n"), ("401", "the node requires authentication\n"))
             probe = get("/health/ready")
             assert probe in (("503", "not ready\n"), ("200", "ready\n"))
             return probe[0] == "200"

@@ -117,6 +117,9 @@ public final class AdminGuard {
     public CompletionStage<Void> admitScrape(Channel channel, @Nullable String authorization) {
         try {
             requireConfidential(channel);
+            if (authorizer.roles().catalog().isEmpty()) {
+                throw new AdminException(AdminException.Reason.UNAVAILABLE, "not ready");
+            }
             return login(channel, authorization)
                     .thenAccept(login -> authorizeScrape(login, client(channel)));
         } catch (AdminException e) {
