@@ -97,7 +97,7 @@ before(async () => {
     "CREATE KEYSPACE shop WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 2}",
     'CREATE TABLE shop.items (k int PRIMARY KEY, v text)',
     "INSERT INTO shop.items (k, v) VALUES (1, 'lamp') IF NOT EXISTS",
-    'CREATE TABLE shop.copied (k int PRIMARY KEY, v text)',
+    'CREATE TABLE shop.copied (k int PRIMARY KEY, v counter)',
     'CREATE TABLE shop.loaded (k int PRIMARY KEY, v text)',
     'CREATE TABLE shop.counts (k int PRIMARY KEY, n counter)',
     'CREATE ROLE staff',
@@ -155,7 +155,7 @@ test('without a device flow it uses the code flow, and tools outlast the token',
     writeFileSync(join(home, name), Array.from({ length }, (_, k) => line(k) + '\n').join(''));
     return join(home, name);
   };
-  const rows = file('copied.csv', 7500, (k) => `${k},copied`);
+  const rows = file('copied.csv', 7500, (k) => `${k},1`);
   const large = file('loaded.csv', 1001, (k) => (k ? `${k},${randomBytes(5000).toString('base64')}` : 'k,v'));
   const load = ['bulk', 'import', '--host', third, '--ssl', '--table', 'shop.loaded', '--input', large];
   const script = helenus(['shell', first, '--ssl'], variables);
@@ -169,10 +169,10 @@ test('without a device flow it uses the code flow, and tools outlast the token',
   await Promise.all([
     script,
     type(),
-    shell(second, `COPY shop.copied FROM '${rows}' WITH INGESTRATE = 100`, variables),
+    shell(second, `COPY shop.copied FROM '${rows}' WITH INGESTRATE = 100 AND CHUNKSIZE = 2`, variables),
     helenus([...load, '--rate', '120k'], variables),
   ]);
-  const counts = ['n FROM shop.counts', 'count(*) FROM shop.copied', 'count(*) FROM shop.loaded'];
+  const counts = ['n FROM shop.counts', 'sum(v) FROM shop.copied', 'count(*) FROM shop.loaded'];
   const query = `CONSISTENCY ALL; ${counts.map((each) => `SELECT ${each}`).join(';')}`;
   assert.match(await shell(first, query, variables), / 1500\n[^]* 7500\n[^]* 1000\n/);
   provider.offersDeviceFlow = true;
