@@ -541,11 +541,12 @@
 # auth_transitional_mode: false
 
 # A node that listens beyond loopback does not start unless clients and other nodes must authenticate. This keeps it
-# open to anybody on a trusted network. The variable HELENUS_ALLOW_UNAUTHENTICATED_ACCESS overrides it.
+# open to anybody on a trusted network. The variable HELENUS_ALLOW_UNAUTHENTICATED_ACCESS sets it too.
 # allow_unauthenticated_access: false
 
 # The secret with which nodes prove that they belong to the cluster: at least 32 random characters, the same on all
-# nodes. The variable HELENUS_CLUSTER_SECRET overrides it. During a rotation it is a list, of which the first is used and
+# nodes. The variable HELENUS_CLUSTER_SECRET sets it too; a file with it must not be readable by every account.
+# During a rotation it is a list, of which the first is used and
 # all are accepted. A first node that needs one generates it, in the file cluster-secret of its data directory.
 # cluster_secret: []
 
@@ -605,7 +606,7 @@
 # auth_failure_delay_max: 1s
 
 # Accept new passwords that are easy to guess, such as `cassandra` (manual/operate/passwords.md). For tests. The variable
-# HELENUS_ALLOW_TRIVIAL_PASSWORDS overrides it.
+# HELENUS_ALLOW_TRIVIAL_PASSWORDS sets it too.
 # allow_trivial_passwords: false
 
 # Accept passwords and tokens without TLS from public addresses. Clients on private networks never need this.

@@ -53,7 +53,7 @@ upgrade_is_refused() { # text of the refusal, variables
   local before
   before=$(files_of_node)
   refused 'An upgrade without the setting' "$1" \
-    env "${@:2}" helenus server --data "$work/2" --address "${nodes[2]}" --seeds "${nodes[2]}" --dc dc1
+    env "${@:2}" "$helenus" server --data "$work/2" --address "${nodes[2]}" --seeds "${nodes[2]}" --dc dc1
   [ "$before" = "$(files_of_node)" ] || fail 'A node that refused to start has changed its directory'
 }
 

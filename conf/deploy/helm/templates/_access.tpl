@@ -21,6 +21,7 @@ rendering would have new values. It also outlives a rollback and an uninstallati
 {{- end }}
 
 {{- define "helenus.clusterSecret" -}}
+{{- if hasKey (.Values.settings | default dict) "cluster_secret" }}{{ fail "settings.cluster_secret would be stored in a ConfigMap; name a secret in clusterSecret instead" }}{{ end }}
 {{- if and .Values.clusterSecret .Values.tlsSecret }}{{ fail "Set clusterSecret or tlsSecret, not both" }}{{ end }}
 {{- if not (or .Values.tlsSecret (eq (include "helenus.access" .) "open")) }}
 {{- if .Values.clusterSecret }}{{ .Values.clusterSecret }}{{ else }}{{ include "helenus.generatedSecret" . }}{{ end }}

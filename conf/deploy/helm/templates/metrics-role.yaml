@@ -23,8 +23,13 @@ spec:
             - -c
             - |
               until HELENUS_USERNAME=$ROLE HELENUS_PASSWORD=$PASSWORD cqlsh -e "LIST ALL PERMISSIONS OF $ROLE" 2>&1 | grep 'all mbeans' ||
-                cqlsh <<<"CREATE ROLE IF NOT EXISTS $ROLE WITH LOGIN = true AND PASSWORD = '$PASSWORD';
-                  GRANT SELECT ON ALL MBEANS TO $ROLE;"; do
+                output=$(cqlsh 2>&1 <<<"CREATE ROLE IF NOT EXISTS $ROLE WITH LOGIN = true AND PASSWORD = '$PASSWORD';
+                  GRANT SELECT ON ALL MBEANS TO $ROLE;"); do
+                echo "$output"
+                if [[ $output = *'password are incorrect'* ]]; then
+                  echo "The superuser's password has changed: create a role for Prometheus, and set podMonitor.loginSecret" >&2
+                  exit 1
+                fi
                 sleep 10
               done
 {{- end }}

@@ -159,6 +159,7 @@ public final class Helenus implements AutoCloseable {
         /// Also serves the native protocol; port 0 takes a free one, see [Helenus#nativeAddress].
         public Builder nativeAddress(InetSocketAddress address) {
             nativeAddress = address;
+            settings.embeddedAddress(address.getAddress());
             return this;
         }
 

@@ -78,7 +78,7 @@ final class HostSetupTest {
         assertThat(settings.texts())
                 .containsEntry("seeds", "127.0.0.3")
                 .containsEntry("rack", "r2");
-        assertThat(settings.clusterSecrets()).isEqualTo(List.of(SECRET));
+        assertThat(settings.network().clusterSecrets()).isEqualTo(List.of(SECRET));
         assertThat(settings.authentication().isRequired()).isTrue();
         assertThat(file).content().contains("# A comment.");
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))

@@ -1,5 +1,13 @@
 package io.helenus.engine.config;
 
+import io.helenus.engine.server.authentication.NetworkOptions;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import java.util.Objects;
 import io.helenus.engine.server.authentication.SuperuserSetup;
 import java.util.regex.Pattern;
 import java.util.ArrayList;
@@ -13,12 +21,6 @@ import java.util.stream.Collectors;
 
 /// The settings of authentication, of clients and between nodes. Their defaults depend on where the node listens.
 final class AuthenticationSettings {
-    private static final String ALLOW_UNAUTHENTICATED = "allow_unauthenticated_access";
-    private static final String CLUSTER_SECRET = "cluster_secret";
-
-    /// The settings that a variable `HELENUS_NAME` also sets.
-    static final List<String> WITH_VARIABLES = List.of(ALLOW_UNAUTHENTICATED, CLUSTER_SECRET, "allow_trivial_passwords");
-
     private static final int SECRET_DISTINCT_CHARS_MIN = 8;
     private static final Pattern HOST_NAME = Pattern.compile("(\\*\\.)?[\\w-]+(\\.[\\w-]+)*");
     private static final String VALIDATOR = "authenticator.parameters.validator_class_name";
@@ -27,7 +29,7 @@ final class AuthenticationSettings {
     private final Setting<Boolean> transitional;
     final Setting<Boolean> allowsUnauthenticated;
     final Setting<List<String>> clusterSecrets;
-    final Setting<List<String>> certificateHostNames;
+    private final Setting<List<String>> certificateHostNames;
 
     AuthenticationSettings() {
         authenticator =
@@ -36,15 +38,15 @@ final class AuthenticationSettings {
                         new ValueKind<>(
                                 (text, _) -> kind(text), AuthenticatorKind::simpleName, false),
                         values ->
-                                !values.superuserPassword.isEmpty() && !exposedAddresses(values).isEmpty()
+                                !password(values).isEmpty() && !exposedAddresses(values).isEmpty()
                                         ? AuthenticatorKind.PASSWORD
                                         : AuthenticatorKind.ALLOW_ALL);
         var _ = AuthorizationSettings.className(VALIDATOR, List.of("SpiffeCertificateValidator"));
         transitional = Setting.of("auth_transitional_mode", ValueKind.booleans(), false);
-        allowsUnauthenticated = Setting.of(ALLOW_UNAUTHENTICATED, ValueKind.booleans(), false);
+        allowsUnauthenticated = Setting.of("allow_unauthenticated_access", ValueKind.booleans(), false);
         clusterSecrets =
                 Setting.of(
-                        CLUSTER_SECRET,
+                        "cluster_secret",
                         new ValueKind<>(
                                 AuthenticationSettings::secrets,
                                 secrets -> secrets.isEmpty() ? "" : ValueKind.REDACTED,
@@ -55,14 +57,52 @@ final class AuthenticationSettings {
                 Setting.of("certificate_host_names", ValueKind.textLists(), List.of());
     }
 
+    /// The settings that a variable `HELENUS_NAME` also sets.
+    static List<Setting<?>> withVariables() {
+        return Stream.of("allow_unauthenticated_access", "cluster_secret", "allow_trivial_passwords")
+                .<Setting<?>>map(name -> Objects.requireNonNull(Setting.named(name)))
+                .toList();
+    }
+
+    private static String password(SettingValues values) {
+        return Objects.requireNonNullElse(values.superuserPassword, "");
+    }
+
+    NetworkOptions network(SettingValues values) {
+        return new NetworkOptions(
+                isInternodeExposed(values),
+                values.superuserPassword != null && !values.isGiven(authenticator),
+                values.get(clusterSecrets),
+                values.get(certificateHostNames));
+    }
+
+    /// Any account that can read the secret can act as a node.
+    ///
+    /// @param file that has just been read into `values`
+    void checkPrivate(Path file, SettingValues values, List<String> problems) {
+        if (values.source(clusterSecrets) != SettingSource.FILE || values.get(clusterSecrets).isEmpty()) {
+            return;
+        }
+        try {
+            var view = Files.getFileAttributeView(file, PosixFileAttributeView.class);
+            if (view != null && view.readAttributes().permissions().contains(PosixFilePermission.OTHERS_READ)) {
+                problems.add(
+                        "%s has cluster_secret, and every account can read it; give it to the node's account, and run chmod o-r on it"
+                                .formatted(file));
+            }
+        } catch (IOException e) {
+            problems.add("the permissions of %s cannot be read: %s".formatted(file, e));
+        }
+    }
+
     private static List<String> secrets(String text, Machine machine) throws InvalidValueException {
         List<String> secrets = ValueKind.textLists().reader().read(text, machine);
         for (String secret : secrets) {
-            if (secret.length() < Settings.CLUSTER_SECRET_CHARS_MIN
+            if (secret.length() < NetworkOptions.SECRET_CHARS_MIN
                     || secret.chars().distinct().count() < SECRET_DISTINCT_CHARS_MIN) {
                 throw new InvalidValueException(
                         "at least %s random characters without a comma, as from `openssl rand -hex 32`"
-                                .formatted(Settings.CLUSTER_SECRET_CHARS_MIN));
+                                .formatted(NetworkOptions.SECRET_CHARS_MIN));
             }
         }
         return secrets;
@@ -84,13 +124,17 @@ final class AuthenticationSettings {
         if (values.get(Setting.START_METRICS)) {
             used.add(Setting.METRICS_ADDRESS);
         }
-        return used.stream()
+        return Stream.concat(
+                used.stream()
                 .filter(setting -> !values.get(setting).isLoopbackAddress())
-                .map(setting -> setting.name() + " " + values.text(setting))
+                .map(setting -> setting.name() + " " + values.text(setting)),
+                Stream.ofNullable(values.embeddedAddress)
+                .filter(address -> !address.isLoopbackAddress())
+                .map(address -> "nativeAddress " + address.getHostAddress()))
                 .toList();
     }
 
-    static boolean isInternodeExposed(SettingValues values) {
+    private static boolean isInternodeExposed(SettingValues values) {
         return values.get(Setting.STORAGE_PORT) != 0
                 && !values.get(Setting.LISTEN_ADDRESS).isLoopbackAddress();
     }
@@ -132,7 +176,7 @@ final class AuthenticationSettings {
         }
         // With a spelt-out authenticator, roles may exist already. The node then checks the password once it knows.
         if (options.isEnabled() && !values.isGiven(authenticator)) {
-            String refusal = Setting.PASSWORDS.policy(values).refusal(values.superuserPassword, SuperuserSetup.SUPERUSER, false);
+            String refusal = Setting.PASSWORDS.policy(values).refusal(password(values), SuperuserSetup.SUPERUSER, false);
             if (refusal != null) {
                 problems.add(SuperuserSetup.PASSWORD_VARIABLE + " cannot be the superuser's password: " + refusal);
             }

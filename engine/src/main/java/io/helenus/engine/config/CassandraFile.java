@@ -1,5 +1,6 @@
 package io.helenus.engine.config;
 
+import io.helenus.engine.replication.hints.HintsCompression;
 import io.helenus.engine.config.CassandraNames.Rule;
 import io.helenus.engine.config.SettingsFile.Entry;
 import java.io.IOException;

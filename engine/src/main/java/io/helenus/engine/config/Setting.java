@@ -9,6 +9,7 @@ import static io.helenus.engine.config.ValueKind.paths;
 import static io.helenus.engine.config.ValueKind.rates;
 import static io.helenus.engine.config.ValueKind.sizes;
 
+import io.helenus.engine.replication.hints.HintsCompression;
 import io.helenus.commitlog.SegmentKind;
 import io.helenus.commitlog.SyncMode;
 import io.helenus.engine.cluster.messaging.InternodeCompression;

@@ -1,5 +1,7 @@
 package io.helenus.engine.config;
 
+import org.jspecify.annotations.Nullable;
+import java.net.InetAddress;
 import io.helenus.engine.server.audit.AuditOptions;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -16,8 +18,11 @@ final class SettingValues {
     private final Map<Path, Long> volumeBytes = new ConcurrentHashMap<>();
     private final Map<Path, Boolean> earlierAuditLogs = new ConcurrentHashMap<>();
 
-    /// The first superuser's password from the environment, or empty.
-    String superuserPassword = "";
+    /// The first superuser's password from the environment, or empty; null if the environment is not read.
+    @Nullable String superuserPassword;
+
+    /// Where an embedded node serves CQL.
+    @Nullable InetAddress embeddedAddress;
 
     SettingValues(Machine machine) {
         this.machine = machine;
@@ -27,6 +32,7 @@ final class SettingValues {
     SettingValues copy() {
         SettingValues copy = new SettingValues(machine);
         copy.superuserPassword = superuserPassword;
+        copy.embeddedAddress = embeddedAddress;
         copy.given.putAll(given);
         copy.sources.putAll(sources);
         copy.volumeBytes.putAll(volumeBytes);

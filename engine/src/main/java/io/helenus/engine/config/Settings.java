@@ -1,5 +1,7 @@
 package io.helenus.engine.config;
 
+import io.helenus.engine.replication.hints.HintsCompression;
+import io.helenus.engine.server.authentication.NetworkOptions;
 import io.helenus.engine.server.authentication.SuperuserSetup;
 import java.util.Locale;
 import io.helenus.commitlog.CommitLogOptions;
@@ -45,9 +47,6 @@ import org.jspecify.annotations.Nullable;
 ///         .build();
 /// ```
 public final class Settings extends SettingAccessors {
-    /// Anybody who connects can test guesses of the secret against the node's certificate, offline.
-    public static final int CLUSTER_SECRET_CHARS_MIN = 32;
-
     private final SettingValues values;
     private final List<SettingNote> notes;
 
@@ -98,6 +97,7 @@ public final class Settings extends SettingAccessors {
                                 reason -> notes.add(SettingNote.ignored(entry.name(), reason)),
                                 () -> put(entry, SettingSource.FILE));
             }
+            Setting.AUTHENTICATION.checkPrivate(file, values, problems);
             return this;
         }
 
@@ -120,15 +120,26 @@ public final class Settings extends SettingAccessors {
             return this;
         }
 
-        /// Takes the environment variables that secure a node, or keep it open.
+        /// Takes the environment variables that secure a node, or keep it open. One that contradicts the settings file is an
+        /// error: the operator's edit would otherwise have no effect.
         public Builder variables(Map<String, String> variables) {
-            for (String name : AuthenticationSettings.WITH_VARIABLES) {
-                String variable = "HELENUS_" + name.toUpperCase(Locale.ROOT);
+            for (Setting<?> setting : AuthenticationSettings.withVariables()) {
+                String variable = "HELENUS_" + setting.name().toUpperCase(Locale.ROOT);
                 if (!variables.getOrDefault(variable, "").isEmpty()) {
-                    set(name, variables.get(variable), "variable " + variable);
+                    Object earlier = values.isGiven(setting) ? values.get(setting) : null;
+                    set(setting.name(), variables.get(variable), "variable " + variable);
+                    if (earlier != null && !earlier.equals(values.get(setting))) {
+                        problems.add("%s and the variable %s differ; remove one".formatted(setting.name(), variable));
+                    }
                 }
             }
             values.superuserPassword = variables.getOrDefault(SuperuserSetup.PASSWORD_VARIABLE, "");
+            return this;
+        }
+
+        /// Names the address on which an embedded node serves CQL, which is no setting.
+        public Builder embeddedAddress(InetAddress address) {
+            values.embeddedAddress = address;
             return this;
         }
 
@@ -384,28 +395,13 @@ public final class Settings extends SettingAccessors {
         return get(Setting.AUTHENTICATION.allowsUnauthenticated);
     }
 
-    public List<String> clusterSecrets() {
-        return get(Setting.AUTHENTICATION.clusterSecrets);
-    }
-
-    public List<String> certificateHostNames() {
-        return get(Setting.AUTHENTICATION.certificateHostNames);
+    public NetworkOptions network() {
+        return Setting.AUTHENTICATION.network(values);
     }
 
     /// The settings that make the node listen beyond loopback, each with its address.
     public List<String> exposedAddresses() {
         return AuthenticationSettings.exposedAddresses(values);
-    }
-
-    /// Whether other hosts can reach `storage_port`.
-    public boolean isInternodeExposed() {
-        return AuthenticationSettings.isInternodeExposed(values);
-    }
-
-    /// Whether the setting is spelt out, even if with its default value.
-    public boolean isGiven(String name) {
-        Setting<?> setting = Setting.named(name);
-        return setting != null && values.isGiven(setting);
     }
 
     public PasswordPolicy passwordPolicy() {

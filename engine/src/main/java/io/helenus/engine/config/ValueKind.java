@@ -1,5 +1,6 @@
 package io.helenus.engine.config;
 
+import io.helenus.engine.replication.hints.HintsCompression;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.net.InetAddress;

@@ -129,7 +129,7 @@ public final class Node implements AutoCloseable {
     /// The same, in the given environment.
     public static Node start(NodeOptions configured, NodeEnvironment environment)
             throws IOException {
-        var network = new NetworkAccess(configured.settings(), configured.nativeAddress());
+        var network = new NetworkAccess(configured.settings());
         network.requireAllowed();
         network.warnings().forEach(warning -> LOG.warn("{}", warning));
         NodeOptions options =

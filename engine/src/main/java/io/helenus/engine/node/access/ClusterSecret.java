@@ -1,5 +1,6 @@
 package io.helenus.engine.node.access;
 
+import io.helenus.engine.server.authentication.NetworkOptions;
 import io.helenus.commitlog.files.PrivateFiles;
 import io.helenus.engine.util.tls.TlsOptions;
 import io.helenus.commitlog.files.DirectorySync;
@@ -43,7 +44,7 @@ final class ClusterSecret {
     /// A secret that the node generates is unknown to other nodes, so only the first node of a cluster may do that.
     static Optional<String> refusal(Settings settings) {
         if (!isForNodes(settings)
-                || !settings.clusterSecrets().isEmpty()
+                || !settings.network().clusterSecrets().isEmpty()
                 || !Files.notExists(settings.dataDirectory().resolve(CLUSTER_FILE))) {
             return Optional.empty();
         }
@@ -87,8 +88,8 @@ final class ClusterSecret {
 
     /// The configured secrets, or else the generated one. A new one is only in memory until [#store].
     static ClusterSecret find(Settings settings, SecureRandom random) throws IOException {
-        if (!settings.clusterSecrets().isEmpty()) {
-            return new ClusterSecret(settings.clusterSecrets(), null);
+        if (!settings.network().clusterSecrets().isEmpty()) {
+            return new ClusterSecret(settings.network().clusterSecrets(), null);
         }
         Path file = settings.dataDirectory().resolve(isForNodes(settings) ? CLUSTER_FILE : CLIENTS_FILE);
         if (Files.notExists(file)) {
@@ -97,10 +98,10 @@ final class ClusterSecret {
             return new ClusterSecret(List.of(HexFormat.of().formatHex(bytes)), file);
         }
         String stored = Files.readString(file).strip();
-        if (stored.length() < Settings.CLUSTER_SECRET_CHARS_MIN) {
+        if (stored.length() < NetworkOptions.SECRET_CHARS_MIN) {
             throw new IOException(
                     "%s has %s characters, must have at least %s"
-                            .formatted(file, stored.length(), Settings.CLUSTER_SECRET_CHARS_MIN));
+                            .formatted(file, stored.length(), NetworkOptions.SECRET_CHARS_MIN));
         }
         return new ClusterSecret(List.of(stored), null);
     }

@@ -52,7 +52,7 @@ public final class GeneratedCertificates {
             authorities.add(CertificateAuthority.derive(each, random));
             trusted.append(authorities.getLast().own().certificate());
         }
-        List<String> names = new ArrayList<>(settings.certificateHostNames());
+        List<String> names = new ArrayList<>(settings.network().certificateHostNames());
         names.add("localhost");
         CertificateAuthority.Issued issued =
                 authorities

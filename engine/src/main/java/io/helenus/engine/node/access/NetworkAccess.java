@@ -5,16 +5,14 @@ import io.helenus.engine.config.Settings;
 import io.helenus.engine.server.authentication.AuthenticationOptions;
 import io.helenus.engine.util.tls.TlsOptions;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /// Decides whether a node may listen where its settings say. It writes nothing, and blocks on files and DNS.
 public final class NetworkAccess {
     private static final String KEEP_OPEN =
             "To keep it open on a trusted network, or to close a running cluster node by node, set"
-                    + " allow_unauthenticated_access: true or HELENUS_ALLOW_UNAUTHENTICATED_ACCESS=true."
+                    + " allow_unauthenticated_access: true, or for a server HELENUS_ALLOW_UNAUTHENTICATED_ACCESS=true."
                     + " See manual/operate/secure.md";
 
     /// A way in for a stranger, and what closes it.
@@ -24,18 +22,8 @@ public final class NetworkAccess {
     private final List<Opening> openings = new ArrayList<>();
 
     public NetworkAccess(Settings settings) {
-        this(settings, settings.nativeAddress().orElse(null));
-    }
-
-    /// @param nativeAddress where the node listens for CQL clients; an embedded node has it apart from its settings
-    public NetworkAccess(Settings settings, @Nullable InetSocketAddress nativeAddress) {
         this.settings = settings;
-        List<String> exposed = new ArrayList<>(settings.exposedAddresses());
-        if (nativeAddress != null
-                && settings.nativeAddress().filter(nativeAddress::equals).isEmpty()
-                && !nativeAddress.getAddress().isLoopbackAddress()) {
-            exposed.add("nativeAddress " + nativeAddress.getAddress().getHostAddress());
-        }
+        List<String> exposed = settings.exposedAddresses();
         if (!exposed.isEmpty()) {
             findOpenings(String.join(", ", exposed));
         }
@@ -48,7 +36,7 @@ public final class NetworkAccess {
                     new Opening(
                             "it listens beyond loopback (%s) without authentication"
                                     .formatted(exposed),
-                            settings.isGiven("authenticator")
+                            !settings.network().passwordVariableSuffices()
                                     ? "Set authenticator: PasswordAuthenticator, and the superuser's"
                                             + " password in HELENUS_SUPERUSER_PASSWORD"
                                     : "Set the superuser's password in HELENUS_SUPERUSER_PASSWORD"));
@@ -62,7 +50,7 @@ public final class NetworkAccess {
                             "Remove auth_transitional_mode"));
         }
         List<String> weak = weakInternodeSettings();
-        if (settings.isInternodeExposed() && !weak.isEmpty()) {
+        if (settings.network().isInternodeExposed() && !weak.isEmpty()) {
             openings.add(
                     new Opening(
                             "any host that reaches %s:%s can join the cluster and read all data"

@@ -3,6 +3,7 @@ package io.helenus.engine.node.access;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.nio.file.attribute.PosixFilePermissions;
 import io.helenus.engine.Helenus;
 import io.helenus.engine.config.Machine;
 import io.helenus.engine.config.Settings;
@@ -121,12 +122,36 @@ class NetworkAccessTest {
 
     @Test
     void anEmbeddedNodeOnANetworkIsRefusedToo() {
-        var everywhere = new InetSocketAddress(InetAddress.ofLiteral("0.0.0.0"), 9042);
+        var everywhere = new InetSocketAddress(InetAddress.ofLiteral("0.0.0.0"), 0);
 
-        assertThat(new NetworkAccess(settings("storage_port=0"), everywhere).refusals())
-                .singleElement()
-                .asString()
-                .contains("nativeAddress 0.0.0.0");
+        assertThatThrownBy(() -> Helenus.embedded().dataDirectory(data()).nativeAddress(everywhere).start())
+                .hasMessageContaining("nativeAddress 0.0.0.0")
+                .hasMessageContaining("Set authenticator: PasswordAuthenticator");
+    }
+
+    private Settings.Builder withFile(String text, String mode) throws IOException {
+        Path file = Files.writeString(directory.resolve("helenus.yaml"), text);
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(mode));
+        return Settings.builder(Machine.ofProcess()).file(file);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "allow_unauthenticated_access: false, HELENUS_ALLOW_UNAUTHENTICATED_ACCESS, true",
+        "cluster_secret: new-" + SECRET + ", HELENUS_CLUSTER_SECRET, " + SECRET
+    })
+    void aForgottenVariableDoesNotUndoAnEditOfTheFile(String line, String variable, String value) throws IOException {
+        Settings.Builder builder = withFile(line, "rw-------").variables(Map.of(variable, value));
+
+        assertThatThrownBy(builder::build).hasMessageContaining(variable + " differ").hasMessageNotContaining(SECRET);
+    }
+
+    @Test
+    void aFileWithTheSecretMustNotBePublic() throws IOException {
+        String line = "cluster_secret: " + SECRET;
+
+        assertThatThrownBy(withFile(line, "rw-r--r--")::build).hasMessageContaining("chmod o-r");
+        assertThat(withFile(line, "rw-r-----").build().network().clusterSecrets()).containsExactly(SECRET);
     }
 
     @Test
@@ -152,7 +177,7 @@ class NetworkAccessTest {
         assertThat(new NetworkAccess(later).refusals()).isEmpty();
         new GeneratedCertificates(later, new SecureRandom()).store();
         assertThat(file).hasContent(secret);
-        assertThat(settings("cluster_secret=" + secret).clusterSecrets())
+        assertThat(settings("cluster_secret=" + secret).network().clusterSecrets())
                 .containsExactly(secret.strip());
     }
 

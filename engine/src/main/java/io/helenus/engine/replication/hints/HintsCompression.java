@@ -1,7 +1,7 @@
-package io.helenus.engine.config;
+package io.helenus.engine.replication.hints;
 
 /// How hints are compressed.
-enum HintsCompression {
+public enum HintsCompression {
     NONE("none"),
     LZ4("LZ4Compressor");
 
@@ -12,7 +12,7 @@ enum HintsCompression {
     }
 
     /// Of Cassandra.
-    String className() {
+    public String className() {
         return className;
     }
 }
