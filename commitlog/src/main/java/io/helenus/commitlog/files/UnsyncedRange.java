@@ -16,7 +16,9 @@ public record UnsyncedRange(Path path, long fromByte, long toByte) {
         try (LogFile file = files.openForWrite(path)) {
             long at = fromByte;
             while (at < toByte) {
-                int read = file.read(chunk.clear().limit((int) Math.min(CHUNK_BYTES, toByte - at)), at);
+                int read =
+                        file.read(
+                                chunk.clear().limit((int) Math.min(CHUNK_BYTES, toByte - at)), at);
                 if (read < 0) {
                     throw new EOFException(path + " has been truncated while it was read");
                 }

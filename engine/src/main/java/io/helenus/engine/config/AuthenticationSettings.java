@@ -1,23 +1,23 @@
 package io.helenus.engine.config;
 
-import io.helenus.engine.server.authentication.NetworkOptions;
-import java.nio.file.attribute.PosixFilePermission;
-import java.nio.file.attribute.PosixFileAttributeView;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.stream.Stream;
-import java.util.Objects;
-import io.helenus.engine.server.authentication.SuperuserSetup;
-import java.util.regex.Pattern;
-import java.util.ArrayList;
-import java.net.InetAddress;
 import io.helenus.engine.server.authentication.AuthenticationOptions;
 import io.helenus.engine.server.authentication.AuthenticatorKind;
+import io.helenus.engine.server.authentication.NetworkOptions;
+import io.helenus.engine.server.authentication.SuperuserSetup;
 import io.helenus.engine.util.tls.TlsOptions;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFilePermission;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The settings of authentication, of clients and between nodes. Their defaults depend on where the node listens.
 final class AuthenticationSettings {
@@ -43,7 +43,8 @@ final class AuthenticationSettings {
                                         : AuthenticatorKind.ALLOW_ALL);
         var _ = AuthorizationSettings.className(VALIDATOR, List.of("SpiffeCertificateValidator"));
         transitional = Setting.of("auth_transitional_mode", ValueKind.booleans(), false);
-        allowsUnauthenticated = Setting.of("allow_unauthenticated_access", ValueKind.booleans(), false);
+        allowsUnauthenticated =
+                Setting.of("allow_unauthenticated_access", ValueKind.booleans(), false);
         clusterSecrets =
                 Setting.of(
                         "cluster_secret",
@@ -59,7 +60,8 @@ final class AuthenticationSettings {
 
     /// The settings that a variable `HELENUS_NAME` also sets.
     static List<Setting<?>> withVariables() {
-        return Stream.of("allow_unauthenticated_access", "cluster_secret", "allow_trivial_passwords")
+        return Stream.of(
+                        "allow_unauthenticated_access", "cluster_secret", "allow_trivial_passwords")
                 .<Setting<?>>map(name -> Objects.requireNonNull(Setting.named(name)))
                 .toList();
     }
@@ -80,12 +82,16 @@ final class AuthenticationSettings {
     ///
     /// @param file that has just been read into `values`
     void checkPrivate(Path file, SettingValues values, List<String> problems) {
-        if (values.source(clusterSecrets) != SettingSource.FILE || values.get(clusterSecrets).isEmpty()) {
+        if (values.source(clusterSecrets) != SettingSource.FILE
+                || values.get(clusterSecrets).isEmpty()) {
             return;
         }
         try {
             var view = Files.getFileAttributeView(file, PosixFileAttributeView.class);
-            if (view != null && view.readAttributes().permissions().contains(PosixFilePermission.OTHERS_READ)) {
+            if (view != null
+                    && view.readAttributes()
+                            .permissions()
+                            .contains(PosixFilePermission.OTHERS_READ)) {
                 problems.add(
                         "%s has cluster_secret, and every account can read it; give it to the node's account, and run chmod o-r on it"
                                 .formatted(file));
@@ -125,12 +131,12 @@ final class AuthenticationSettings {
             used.add(Setting.METRICS_ADDRESS);
         }
         return Stream.concat(
-                used.stream()
-                .filter(setting -> !values.get(setting).isLoopbackAddress())
-                .map(setting -> setting.name() + " " + values.text(setting)),
-                Stream.ofNullable(values.embeddedAddress)
-                .filter(address -> !address.isLoopbackAddress())
-                .map(address -> "nativeAddress " + address.getHostAddress()))
+                        used.stream()
+                                .filter(setting -> !values.get(setting).isLoopbackAddress())
+                                .map(setting -> setting.name() + " " + values.text(setting)),
+                        Stream.ofNullable(values.embeddedAddress)
+                                .filter(address -> !address.isLoopbackAddress())
+                                .map(address -> "nativeAddress " + address.getHostAddress()))
                 .toList();
     }
 
@@ -174,11 +180,18 @@ final class AuthenticationSettings {
                                 .formatted(certificateHostNames.name(), name));
             }
         }
-        // With a spelt-out authenticator, roles may exist already. The node then checks the password once it knows.
+        // With a spelt-out authenticator, roles may exist already. The node then checks the
+        // password once it knows.
         if (options.isEnabled() && !values.isGiven(authenticator)) {
-            String refusal = Setting.PASSWORDS.policy(values).refusal(password(values), SuperuserSetup.SUPERUSER, false);
+            String refusal =
+                    Setting.PASSWORDS
+                            .policy(values)
+                            .refusal(password(values), SuperuserSetup.SUPERUSER, false);
             if (refusal != null) {
-                problems.add(SuperuserSetup.PASSWORD_VARIABLE + " cannot be the superuser's password: " + refusal);
+                problems.add(
+                        SuperuserSetup.PASSWORD_VARIABLE
+                                + " cannot be the superuser's password: "
+                                + refusal);
             }
         }
         if (options.transitional() && !options.isEnabled()) {

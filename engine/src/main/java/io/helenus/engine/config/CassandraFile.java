@@ -1,8 +1,8 @@
 package io.helenus.engine.config;
 
-import io.helenus.engine.replication.hints.HintsCompression;
 import io.helenus.engine.config.CassandraNames.Rule;
 import io.helenus.engine.config.SettingsFile.Entry;
+import io.helenus.engine.replication.hints.HintsCompression;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

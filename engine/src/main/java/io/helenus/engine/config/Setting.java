@@ -9,10 +9,10 @@ import static io.helenus.engine.config.ValueKind.paths;
 import static io.helenus.engine.config.ValueKind.rates;
 import static io.helenus.engine.config.ValueKind.sizes;
 
-import io.helenus.engine.replication.hints.HintsCompression;
 import io.helenus.commitlog.SegmentKind;
 import io.helenus.commitlog.SyncMode;
 import io.helenus.engine.cluster.messaging.InternodeCompression;
+import io.helenus.engine.replication.hints.HintsCompression;
 import io.helenus.engine.server.transport.IoTransport;
 import io.helenus.gossip.Location;
 import io.helenus.gossip.detector.DetectorSettings;
@@ -389,7 +389,10 @@ public final class Setting<T> {
     public static final Setting<Boolean> MATERIALIZED_VIEWS_ENABLED =
             of("materialized_views_enabled", booleans(), true);
     public static final Setting<Boolean> DYNAMIC_DATA_MASKING_ENABLED =
-            derived("dynamic_data_masking_enabled", booleans(), values -> Setting.AUTHENTICATION.options(values).isEnabled());
+            derived(
+                    "dynamic_data_masking_enabled",
+                    booleans(),
+                    values -> Setting.AUTHENTICATION.options(values).isEnabled());
 
     public static final Setting<Integer> CONCURRENT_COMPACTORS =
             derived(

@@ -1,13 +1,13 @@
 package io.helenus.engine.config;
 
-import org.jspecify.annotations.Nullable;
-import java.net.InetAddress;
 import io.helenus.engine.server.audit.AuditOptions;
+import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /// The values of all settings: those that were given, and the defaults of the others. It is filled by one
 /// thread, and immutable afterwards.

@@ -1,9 +1,5 @@
 package io.helenus.engine.config;
 
-import io.helenus.engine.replication.hints.HintsCompression;
-import io.helenus.engine.server.authentication.NetworkOptions;
-import io.helenus.engine.server.authentication.SuperuserSetup;
-import java.util.Locale;
 import io.helenus.commitlog.CommitLogOptions;
 import io.helenus.engine.backup.archive.ArchiveOptions;
 import io.helenus.engine.cluster.auth.AuthorizerOptions;
@@ -12,9 +8,12 @@ import io.helenus.engine.cluster.placement.RequestTimeouts;
 import io.helenus.engine.query.execution.BatchLimits;
 import io.helenus.engine.query.guardrails.GuardrailLimits;
 import io.helenus.engine.query.select.ReadLimits;
+import io.helenus.engine.replication.hints.HintsCompression;
 import io.helenus.engine.replication.hints.HintsOptions;
 import io.helenus.engine.server.audit.AuditOptions;
 import io.helenus.engine.server.authentication.AuthenticationOptions;
+import io.helenus.engine.server.authentication.NetworkOptions;
+import io.helenus.engine.server.authentication.SuperuserSetup;
 import io.helenus.engine.server.oidc.OidcOptions;
 import io.helenus.engine.server.transport.TransportOptions;
 import io.helenus.engine.storage.StorageOptions;
@@ -30,6 +29,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -129,7 +129,9 @@ public final class Settings extends SettingAccessors {
                     Object earlier = values.isGiven(setting) ? values.get(setting) : null;
                     set(setting.name(), variables.get(variable), "variable " + variable);
                     if (earlier != null && !earlier.equals(values.get(setting))) {
-                        problems.add("%s and the variable %s differ; remove one".formatted(setting.name(), variable));
+                        problems.add(
+                                "%s and the variable %s differ; remove one"
+                                        .formatted(setting.name(), variable));
                     }
                 }
             }
@@ -221,7 +223,8 @@ public final class Settings extends SettingAccessors {
         }
 
         /// Lets a settings file be copied elsewhere together with the files that it names.
-        private String resolved(Setting<?> setting, SettingsFile.Entry entry) throws InvalidValueException {
+        private String resolved(Setting<?> setting, SettingsFile.Entry entry)
+                throws InvalidValueException {
             if (setting.kind().trait() != ValueKind.Trait.FILE || entry.origin().isEmpty()) {
                 return entry.text();
             }

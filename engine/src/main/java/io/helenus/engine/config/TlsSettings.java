@@ -55,7 +55,10 @@ final class TlsSettings {
         this.isInternode = isInternode;
         scope =
                 isInternode
-                        ? Setting.derived(section + ".internode_encryption", ValueKind.constants(Scope.class), this::defaultInternodeScope)
+                        ? Setting.derived(
+                                section + ".internode_encryption",
+                                ValueKind.constants(Scope.class),
+                                this::defaultInternodeScope)
                         : add("enabled", allOrNone(), Scope.NONE);
         optional =
                 Setting.derived(
@@ -63,7 +66,9 @@ final class TlsSettings {
         keystore = store("keystore");
         certificate = add("certificate", ValueKind.optionalFiles(), Optional.empty());
         outbound = isInternode ? store("outbound_keystore") : null;
-        clientAuth = Setting.derived(section + ".require_client_auth", clientAuths(), this::defaultClientAuth);
+        clientAuth =
+                Setting.derived(
+                        section + ".require_client_auth", clientAuths(), this::defaultClientAuth);
         truststore = store("truststore");
         crlFile = add("crl_file", ValueKind.optionalFiles(), Optional.empty());
         verifiesEndpoint = add("require_endpoint_verification", ValueKind.booleans(), isInternode);

@@ -7,7 +7,6 @@ import static io.helenus.engine.node.service.ShutdownPhase.FLUSH;
 import static io.helenus.engine.node.service.ShutdownPhase.JOBS;
 import static io.helenus.engine.node.service.ShutdownPhase.REQUESTS;
 
-import io.helenus.engine.node.access.NetworkAccess;
 import io.helenus.engine.cluster.clock.ClockWatch;
 import io.helenus.engine.cluster.disk.DiskMeter;
 import io.helenus.engine.cluster.gossip.GossipListener;
@@ -21,6 +20,7 @@ import io.helenus.engine.maintenance.failover.FailoverFence;
 import io.helenus.engine.maintenance.repair.RepairSettings;
 import io.helenus.engine.maintenance.standby.StandbyNodes;
 import io.helenus.engine.maintenance.topology.Membership;
+import io.helenus.engine.node.access.NetworkAccess;
 import io.helenus.engine.node.automation.DriverRingRefresh;
 import io.helenus.engine.node.automation.NodeAutomation;
 import io.helenus.engine.node.automation.NodeBalancing;
@@ -46,9 +46,9 @@ import io.helenus.engine.node.maintenance.NodeRegions;
 import io.helenus.engine.node.maintenance.NodeRepair;
 import io.helenus.engine.node.maintenance.NodeTaskStatus;
 import io.helenus.engine.node.maintenance.NodeViewBuilds;
-import io.helenus.engine.node.monitoring.SafetyNotices;
 import io.helenus.engine.node.monitoring.NodeStalls;
 import io.helenus.engine.node.monitoring.NodeStatistics;
+import io.helenus.engine.node.monitoring.SafetyNotices;
 import io.helenus.engine.node.options.NodeOptions;
 import io.helenus.engine.node.service.ClientService;
 import io.helenus.engine.node.service.NodeContext;
@@ -154,7 +154,8 @@ public final class Node implements AutoCloseable {
     }
 
     /// The list of services. They are prepared and started in this order, and stopped in the reverse.
-    private Node(OpenedNode opened, NodeParts parts, NodePorts ports, boolean isOpen) throws IOException {
+    private Node(OpenedNode opened, NodeParts parts, NodePorts ports, boolean isOpen)
+            throws IOException {
         this.opened = opened;
         this.parts = parts;
         this.ports = ports;
@@ -237,7 +238,14 @@ public final class Node implements AutoCloseable {
         var safety = services.add(JOBS, new SafetyNotices(node, isOpen));
         List<LocalState> states = List.of(standby, safety.open, safety.periodic);
         List<GossipListener> listeners =
-                List.of(replicas, rollback, hints, node.disks(), standby, safety.open, safety.periodic);
+                List.of(
+                        replicas,
+                        rollback,
+                        hints,
+                        node.disks(),
+                        standby,
+                        safety.open,
+                        safety.periodic);
         peers.wire(node, local, views.status(), repair.service(), states, listeners, pacer, fence);
         services.add(JOBS, new NodeSettings(node, peers.transfers()));
         upkeep.finishBatches(node.coordinator(), transactions());

@@ -1,13 +1,12 @@
 package io.helenus.engine.node;
 
-import java.io.IOException;
-import io.helenus.engine.node.access.GeneratedCertificates;
-import io.helenus.engine.config.Settings;
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.messaging.LogLimiter;
 import io.helenus.engine.cluster.messaging.connection.InternodeTls;
+import io.helenus.engine.config.Settings;
 import io.helenus.engine.error.Callbacks;
+import io.helenus.engine.node.access.GeneratedCertificates;
 import io.helenus.engine.node.environment.NodeEnvironment;
 import io.helenus.engine.node.threads.ExecutorFactory;
 import io.helenus.engine.util.clock.MonotonicClock;
@@ -21,6 +20,7 @@ import io.helenus.gossip.Endpoint;
 import io.helenus.gossip.Location;
 import io.helenus.tls.KeyStoreSource;
 import io.helenus.tls.TlsException;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;

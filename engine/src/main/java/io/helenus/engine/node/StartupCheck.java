@@ -1,8 +1,8 @@
 package io.helenus.engine.node;
 
-import io.helenus.engine.node.access.NetworkAccess;
 import io.helenus.engine.config.Setting;
 import io.helenus.engine.config.Settings;
+import io.helenus.engine.node.access.NetworkAccess;
 import io.helenus.engine.storage.encryption.KeySource;
 import io.helenus.engine.util.tls.PeerVerifier;
 import io.helenus.engine.util.tls.TlsContexts;

@@ -101,7 +101,13 @@ class NestedSettingsTest {
                                 """))
                 .satisfiesExactly(
                         first -> assertThat(first).contains("keystore must name"),
-                        second -> assertThat(second).startsWith("client_encryption_options.truststore must name"),
-                        third -> assertThat(third).startsWith("server_encryption_options.truststore must name"));
+                        second ->
+                                assertThat(second)
+                                        .startsWith(
+                                                "client_encryption_options.truststore must name"),
+                        third ->
+                                assertThat(third)
+                                        .startsWith(
+                                                "server_encryption_options.truststore must name"));
     }
 }

@@ -1,30 +1,25 @@
 package io.helenus.tls;
 
-import org.bouncycastle.math.ec.FixedPointCombMultiplier;
-import org.bouncycastle.crypto.ec.CustomNamedCurves;
-import org.bouncycastle.asn1.x9.X9ECParameters;
-import javax.crypto.spec.HKDFParameterSpec;
-import javax.crypto.KDF;
-import java.security.spec.ECPublicKeySpec;
-import java.security.spec.ECPrivateKeySpec;
-import java.security.spec.ECPoint;
-import java.security.spec.ECParameterSpec;
-import java.security.MessageDigest;
-import java.security.KeyFactory;
-import java.security.AlgorithmParameters;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.security.AlgorithmParameters;
 import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
+import java.security.MessageDigest;
 import java.security.PrivateKey;
 import java.security.SecureRandom;
 import java.security.cert.X509CRL;
 import java.security.cert.X509Certificate;
 import java.security.spec.ECGenParameterSpec;
+import java.security.spec.ECParameterSpec;
+import java.security.spec.ECPoint;
+import java.security.spec.ECPrivateKeySpec;
+import java.security.spec.ECPublicKeySpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
@@ -33,6 +28,8 @@ import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import javax.crypto.KDF;
+import javax.crypto.spec.HKDFParameterSpec;
 import javax.security.auth.x500.X500Principal;
 import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.CRLNumber;
@@ -43,6 +40,7 @@ import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.asn1.x509.GeneralNames;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
+import org.bouncycastle.asn1.x9.X9ECParameters;
 import org.bouncycastle.cert.X509v2CRLBuilder;
 import org.bouncycastle.cert.X509v3CertificateBuilder;
 import org.bouncycastle.cert.jcajce.JcaX509CRLHolder;
@@ -50,6 +48,8 @@ import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
 import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
 import org.bouncycastle.cert.jcajce.JcaX509v2CRLBuilder;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
+import org.bouncycastle.crypto.ec.CustomNamedCurves;
+import org.bouncycastle.math.ec.FixedPointCombMultiplier;
 import org.bouncycastle.operator.ContentSigner;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
@@ -216,7 +216,12 @@ public final class CertificateAuthority {
                 wanted.until().isBefore(limit) ? wanted : new Validity(wanted.from(), limit);
         KeyPair keys = newKeys(random);
         X509v3CertificateBuilder builder =
-                builder(certificate.getSubjectX500Principal(), name(subject), keys, validity, random)
+                builder(
+                                certificate.getSubjectX500Principal(),
+                                name(subject),
+                                keys,
+                                validity,
+                                random)
                         .addExtension(Extension.basicConstraints, true, new BasicConstraints(false))
                         .addExtension(
                                 Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature))
@@ -279,7 +284,11 @@ public final class CertificateAuthority {
     }
 
     private static X509v3CertificateBuilder builder(
-            X500Principal issuer, X500Principal subject, KeyPair keys, Validity validity, SecureRandom random)
+            X500Principal issuer,
+            X500Principal subject,
+            KeyPair keys,
+            Validity validity,
+            SecureRandom random)
             throws IOException, GeneralSecurityException {
         return new JcaX509v3CertificateBuilder(
                         issuer,

@@ -17,7 +17,8 @@ class CertificateAuthorityTest {
     private static final String SECRET = "0123456789abcdef0123456789abcdef";
 
     private static X509Certificate parse(CertificateAuthority.Issued issued) throws Exception {
-        return KeyStores.certificates(KeyStoreSource.ofText("test", issued.certificate())).getFirst();
+        return KeyStores.certificates(KeyStoreSource.ofText("test", issued.certificate()))
+                .getFirst();
     }
 
     private static X509Certificate authority(String secret) throws Exception {
@@ -28,17 +29,24 @@ class CertificateAuthorityTest {
     @Test
     void theDerivationNeverChanges() throws Exception {
         X509Certificate derived = authority(SECRET);
-        byte[] digest = MessageDigest.getInstance("SHA-256").digest(derived.getPublicKey().getEncoded());
+        byte[] digest =
+                MessageDigest.getInstance("SHA-256").digest(derived.getPublicKey().getEncoded());
 
-        assertThat(HexFormat.of().formatHex(digest)).isEqualTo("9b360090315572260cbadfc97a80f7e815be6809f146e228ef4d9f532c20a0a2");
+        assertThat(HexFormat.of().formatHex(digest))
+                .isEqualTo("9b360090315572260cbadfc97a80f7e815be6809f146e228ef4d9f532c20a0a2");
         assertThat(derived.getSubjectX500Principal().getName()).isEqualTo("CN=Helenus CA 9b360090");
     }
 
     @Test
     void onlyTheSameSecretVerifiesANodesCertificate() throws Exception {
         X509Certificate node =
-                parse(CertificateAuthority.derive(SECRET, new SecureRandom())
-                                .issueNode("node", List.of("db"), List.of(InetAddress.ofLiteral("192.0.2.1")), Validity.UNLIMITED));
+                parse(
+                        CertificateAuthority.derive(SECRET, new SecureRandom())
+                                .issueNode(
+                                        "node",
+                                        List.of("db"),
+                                        List.of(InetAddress.ofLiteral("192.0.2.1")),
+                                        Validity.UNLIMITED));
 
         node.verify(authority(SECRET).getPublicKey());
         assertThatThrownBy(() -> node.verify(authority(SECRET + "0").getPublicKey()))

@@ -12,8 +12,8 @@ import io.helenus.engine.cluster.messaging.connection.Hello;
 import io.helenus.engine.config.Machine;
 import io.helenus.engine.config.Settings;
 import io.helenus.test.node.PatientDriver;
-import io.helenus.testing.Reserved;
 import io.helenus.test.node.Waiting;
+import io.helenus.testing.Reserved;
 import io.helenus.tls.CertificateAuthority;
 import io.helenus.tls.KeyStoreSource;
 import io.helenus.tls.TlsClients;
@@ -88,16 +88,19 @@ final class ClusterSecretTest {
 
     private void assertThatBothReplicasRespond() throws IOException {
         try (CqlSession session = PatientDriver.open(nodes.get(1).nativeAddress().orElseThrow())) {
-            var read = SimpleStatement.newInstance("SELECT v FROM ks.t WHERE k = 1")
-                    .setConsistencyLevel(ConsistencyLevel.ALL);
-            Waiting.until("both replicas are up", () -> {
-                try {
-                    assertThat(session.execute(read).one().getInt(0)).isEqualTo(7);
-                    return null;
-                } catch (DriverException notYet) {
-                    return notYet.toString();
-                }
-            });
+            var read =
+                    SimpleStatement.newInstance("SELECT v FROM ks.t WHERE k = 1")
+                            .setConsistencyLevel(ConsistencyLevel.ALL);
+            Waiting.until(
+                    "both replicas are up",
+                    () -> {
+                        try {
+                            assertThat(session.execute(read).one().getInt(0)).isEqualTo(7);
+                            return null;
+                        } catch (DriverException notYet) {
+                            return notYet.toString();
+                        }
+                    });
         }
     }
 
@@ -106,7 +109,8 @@ final class ClusterSecretTest {
         restart(1, OLD);
         restart(2, OLD, NEW);
         var session = nodes.get(1).session();
-        session.execute("CREATE KEYSPACE ks WITH replication = {'class': 'NetworkTopologyStrategy', 'datacenter1': 2}");
+        session.execute(
+                "CREATE KEYSPACE ks WITH replication = {'class': 'NetworkTopologyStrategy', 'datacenter1': 2}");
         session.execute("CREATE TABLE ks.t (k int PRIMARY KEY, v int)");
         session.execute("INSERT INTO ks.t (k, v) VALUES (1, 7)");
         assertThatBothReplicasRespond();

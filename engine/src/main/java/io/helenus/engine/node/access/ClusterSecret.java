@@ -1,13 +1,13 @@
 package io.helenus.engine.node.access;
 
-import io.helenus.engine.server.authentication.NetworkOptions;
-import io.helenus.commitlog.files.PrivateFiles;
-import io.helenus.engine.util.tls.TlsOptions;
 import io.helenus.commitlog.files.DirectorySync;
+import io.helenus.commitlog.files.PrivateFiles;
 import io.helenus.engine.config.Setting;
 import io.helenus.engine.config.Settings;
 import io.helenus.engine.node.options.NodeOptions;
+import io.helenus.engine.server.authentication.NetworkOptions;
 import io.helenus.engine.storage.metadatalog.MetadataLog;
+import io.helenus.engine.util.tls.TlsOptions;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -61,7 +61,8 @@ final class ClusterSecret {
         } else if (!settings.seeds().stream().allMatch(seed -> isSelf(seed, settings))) {
             remedy =
                     "A new cluster takes any, as from `openssl rand -hex 32`. A first node that was given"
-                            + " none has it in the file %s of its data directory".formatted(CLUSTER_FILE);
+                            + " none has it in the file %s of its data directory"
+                                    .formatted(CLUSTER_FILE);
         } else {
             return Optional.empty();
         }
@@ -91,7 +92,9 @@ final class ClusterSecret {
         if (!settings.network().clusterSecrets().isEmpty()) {
             return new ClusterSecret(settings.network().clusterSecrets(), null);
         }
-        Path file = settings.dataDirectory().resolve(isForNodes(settings) ? CLUSTER_FILE : CLIENTS_FILE);
+        Path file =
+                settings.dataDirectory()
+                        .resolve(isForNodes(settings) ? CLUSTER_FILE : CLIENTS_FILE);
         if (Files.notExists(file)) {
             byte[] bytes = new byte[GENERATED_BYTES];
             random.nextBytes(bytes);
@@ -119,14 +122,19 @@ final class ClusterSecret {
         Path draft = unwritten.resolveSibling(unwritten.getFileName() + ".tmp");
         Files.deleteIfExists(draft);
         Files.createFile(draft, PrivateFiles.fileMode(draft));
-        Files.writeString(draft, secrets.getFirst() + "\n", StandardOpenOption.WRITE, StandardOpenOption.SYNC);
+        Files.writeString(
+                draft,
+                secrets.getFirst() + "\n",
+                StandardOpenOption.WRITE,
+                StandardOpenOption.SYNC);
         Files.move(draft, unwritten, StandardCopyOption.ATOMIC_MOVE);
         DirectorySync.sync(unwritten.toAbsolutePath().resolveSibling(""));
         if (unwritten.endsWith(CLUSTER_FILE)) {
             // No static logger: the refusal runs before the server has configured its log.
-            LoggerFactory.getLogger(ClusterSecret.class).info(
-                    "Generated the cluster's secret in {}; further nodes need it as HELENUS_CLUSTER_SECRET",
-                    unwritten);
+            LoggerFactory.getLogger(ClusterSecret.class)
+                    .info(
+                            "Generated the cluster's secret in {}; further nodes need it as HELENUS_CLUSTER_SECRET",
+                            unwritten);
         }
     }
 }

@@ -1,6 +1,5 @@
 package io.helenus.engine.node.access;
 
-import java.nio.file.attribute.PosixFilePermissions;
 import io.helenus.engine.config.Setting;
 import io.helenus.engine.config.Settings;
 import io.helenus.engine.util.tls.TlsOptions;
@@ -11,6 +10,7 @@ import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.ArrayList;

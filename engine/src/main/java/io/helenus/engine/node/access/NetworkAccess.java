@@ -101,7 +101,8 @@ public final class NetworkAccess {
     public List<String> refusals() {
         if (isOpen() && !settings.allowsUnauthenticatedAccess()) {
             return openings.stream()
-                    .map(each -> "%s. %s. %s".formatted(each.description(), each.remedy(), KEEP_OPEN))
+                    .map(each ->
+                            "%s. %s. %s".formatted(each.description(), each.remedy(), KEEP_OPEN))
                     .toList();
         }
         return ClusterSecret.refusal(settings).stream().toList();

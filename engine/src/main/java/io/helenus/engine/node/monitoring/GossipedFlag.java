@@ -1,8 +1,8 @@
 package io.helenus.engine.node.monitoring;
 
-import io.helenus.engine.cluster.gossip.LocalState;
-import io.helenus.engine.cluster.gossip.GossipListener;
 import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.gossip.GossipListener;
+import io.helenus.engine.cluster.gossip.LocalState;
 import io.helenus.engine.node.service.NodeContext;
 import io.helenus.gossip.Endpoint;
 import io.helenus.gossip.exchange.StateKey;

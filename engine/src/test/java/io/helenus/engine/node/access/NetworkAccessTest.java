@@ -3,7 +3,6 @@ package io.helenus.engine.node.access;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.nio.file.attribute.PosixFilePermissions;
 import io.helenus.engine.Helenus;
 import io.helenus.engine.config.Machine;
 import io.helenus.engine.config.Settings;
@@ -13,6 +12,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.HashMap;
 import java.util.Map;
@@ -107,7 +107,11 @@ class NetworkAccessTest {
                     network allow password secret nodes.optional=false     | false | true  | true  | true
                     """)
     void otherNodesStart(
-            String words, boolean isOpen, boolean hasLogins, boolean offersTls, boolean nodesNeedTls) {
+            String words,
+            boolean isOpen,
+            boolean hasLogins,
+            boolean offersTls,
+            boolean nodesNeedTls) {
         Settings settings = settings(words);
         NetworkAccess access = new NetworkAccess(settings);
 
@@ -124,7 +128,8 @@ class NetworkAccessTest {
     void anEmbeddedNodeOnANetworkIsRefusedToo() {
         var everywhere = new InetSocketAddress(InetAddress.ofLiteral("0.0.0.0"), 0);
 
-        assertThatThrownBy(() -> Helenus.embedded().dataDirectory(data()).nativeAddress(everywhere).start())
+        assertThatThrownBy(() ->
+                        Helenus.embedded().dataDirectory(data()).nativeAddress(everywhere).start())
                 .hasMessageContaining("nativeAddress 0.0.0.0")
                 .hasMessageContaining("Set authenticator: PasswordAuthenticator");
     }
@@ -140,10 +145,13 @@ class NetworkAccessTest {
         "allow_unauthenticated_access: false, HELENUS_ALLOW_UNAUTHENTICATED_ACCESS, true",
         "cluster_secret: new-" + SECRET + ", HELENUS_CLUSTER_SECRET, " + SECRET
     })
-    void aForgottenVariableDoesNotUndoAnEditOfTheFile(String line, String variable, String value) throws IOException {
+    void aForgottenVariableDoesNotUndoAnEditOfTheFile(String line, String variable, String value)
+            throws IOException {
         Settings.Builder builder = withFile(line, "rw-------").variables(Map.of(variable, value));
 
-        assertThatThrownBy(builder::build).hasMessageContaining(variable + " differ").hasMessageNotContaining(SECRET);
+        assertThatThrownBy(builder::build)
+                .hasMessageContaining(variable + " differ")
+                .hasMessageNotContaining(SECRET);
     }
 
     @Test
@@ -151,12 +159,14 @@ class NetworkAccessTest {
         String line = "cluster_secret: " + SECRET;
 
         assertThatThrownBy(withFile(line, "rw-r--r--")::build).hasMessageContaining("chmod o-r");
-        assertThat(withFile(line, "rw-r-----").build().network().clusterSecrets()).containsExactly(SECRET);
+        assertThat(withFile(line, "rw-r-----").build().network().clusterSecrets())
+                .containsExactly(SECRET);
     }
 
     @Test
     void anExistingNodeInventsNoSecretThatItsPeersLack() throws IOException {
-        Files.createFile(Files.createDirectories(data().resolve("metadata")).resolve("metadata.log"));
+        Files.createFile(
+                Files.createDirectories(data().resolve("metadata")).resolve("metadata.log"));
         // While it was allowed to be open, it needed a certificate only for clients.
         new GeneratedCertificates(settings("network allow password"), new SecureRandom()).store();
 
@@ -185,8 +195,13 @@ class NetworkAccessTest {
     void aTrivialPasswordClosesNoNode() {
         String words = "network HELENUS_SUPERUSER_PASSWORD=cassandra";
 
-        assertThatThrownBy(() -> settings(words)).hasMessageContaining("cannot be the superuser's password");
-        assertThat(settings(words + " HELENUS_ALLOW_TRIVIAL_PASSWORDS=true").authentication().isRequired()).isTrue();
+        assertThatThrownBy(() -> settings(words))
+                .hasMessageContaining("cannot be the superuser's password");
+        assertThat(
+                        settings(words + " HELENUS_ALLOW_TRIVIAL_PASSWORDS=true")
+                                .authentication()
+                                .isRequired())
+                .isTrue();
     }
 
     @ParameterizedTest

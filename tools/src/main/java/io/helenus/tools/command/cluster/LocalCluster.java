@@ -212,7 +212,8 @@ public final class LocalCluster {
     }
 
     private static String redacted(String setting) {
-        return setting.replaceFirst("(?s)^([^=]*(?:password|private_key|secret)\\s*)=.*", "$1=<REDACTED>");
+        return setting.replaceFirst(
+                "(?s)^([^=]*(?:password|private_key|secret)\\s*)=.*", "$1=<REDACTED>");
     }
 
     private Json json(LocalNode node, Map<String, ClusterWatch.View> views) {

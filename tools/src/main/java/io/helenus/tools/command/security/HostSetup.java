@@ -83,7 +83,9 @@ record HostSetup(Parsed parsed, Context context) {
         say(
                 "The node that founds the cluster writes the password of the superuser cassandra to %s."
                         .formatted(after.dataDirectory().resolve("superuser-password")));
-        say("For TLS, give the drivers a copy of %s.".formatted(after.dataDirectory().resolve("ca.pem")));
+        say(
+                "For TLS, give the drivers a copy of %s."
+                        .formatted(after.dataDirectory().resolve("ca.pem")));
     }
 
     private Map<String, String> changes() throws UsageException, IOException {

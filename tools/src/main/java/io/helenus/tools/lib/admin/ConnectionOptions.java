@@ -68,7 +68,8 @@ public final class ConnectionOptions {
 
     @Option(
             names = "--ssl",
-            description = "Require TLS; $SSL_CERTFILE or the cqlshrc names the certificates to trust.")
+            description =
+                    "Require TLS; $SSL_CERTFILE or the cqlshrc names the certificates to trust.")
     private boolean ssl;
 
     @Option(

@@ -47,7 +47,8 @@ public final class LoginOptions {
 
     @Option(
             names = "--ssl",
-            description = "Require TLS; $SSL_CERTFILE or the cqlshrc names the certificates to trust.")
+            description =
+                    "Require TLS; $SSL_CERTFILE or the cqlshrc names the certificates to trust.")
     private boolean ssl;
 
     @Option(

@@ -1,13 +1,12 @@
 package io.helenus.tools.lib.security;
 
-import java.security.SecureRandom;
-import io.helenus.tls.CertificateAuthority.Validity;
-import io.helenus.tls.CertificateAuthority;
 import io.helenus.commitlog.files.DirectorySync;
 import io.helenus.engine.util.json.Json;
+import io.helenus.tls.CertificateAuthority;
+import io.helenus.tls.CertificateAuthority.Issued;
+import io.helenus.tls.CertificateAuthority.Validity;
 import io.helenus.tls.KeyStoreSource;
 import io.helenus.tls.KeyStores;
-import io.helenus.tls.CertificateAuthority.Issued;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -15,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.SecureRandom;
 import java.security.cert.CRLException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509CRL;
@@ -94,7 +94,8 @@ public final class SecurityDirectory {
         requireAbsent(List.of(cqlshrc(), directory.resolve(HOSTS_FILE)));
         requireAbsent(filesOf(hosts));
         DirectorySync.createDirectories(directory);
-        CertificateAuthority authority = CertificateAuthority.create(fromNow(AUTHORITY_VALIDITY), new SecureRandom());
+        CertificateAuthority authority =
+                CertificateAuthority.create(fromNow(AUTHORITY_VALIDITY), new SecureRandom());
         Issued own = authority.own();
         SecurityFiles.create(keyOf(authorityFile()), own.key(), true);
         SecurityFiles.create(authorityFile(), own.certificate(), false);

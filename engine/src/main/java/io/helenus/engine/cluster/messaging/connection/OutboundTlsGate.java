@@ -20,7 +20,8 @@ import org.slf4j.LoggerFactory;
 /// address that was dialled. Runs on the connection's event loop.
 final class OutboundTlsGate extends ChannelInboundHandlerAdapter {
     private static final Logger LOG = LoggerFactory.getLogger(OutboundTlsGate.class);
-    private static final String SAME_CREDENTIALS = " (compare the two nodes' cluster_secret and server_encryption_options)";
+    private static final String SAME_CREDENTIALS =
+            " (compare the two nodes' cluster_secret and server_encryption_options)";
 
     private final Endpoint to;
     private final PeerVerifier verifier;
@@ -50,7 +51,8 @@ final class OutboundTlsGate extends ChannelInboundHandlerAdapter {
                     context,
                     TlsFailures.isTls(cause) && context.channel().isActive()
                             ? TlsFailures.describe(cause) + SAME_CREDENTIALS
-                            : "it closed the connection; it may not have TLS enabled" + SAME_CREDENTIALS);
+                            : "it closed the connection; it may not have TLS enabled"
+                                    + SAME_CREDENTIALS);
             return;
         }
         List<X509Certificate> chain = TlsSessions.peerCertificates(context.channel());
