@@ -15,13 +15,15 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// Applies the password, `VALID UNTIL` and `OVERLAP` of a statement to a role.
 ///
 /// @param hash of the statement's password, if it has one
 /// @param nowMillis when the statement began
-record PasswordChange(@Nullable String hash, long nowMillis) {
+/// @param warnings receives those for the client
+record PasswordChange(@Nullable String hash, long nowMillis, Consumer<String> warnings) {
     private static final Duration OVERLAP_MAX = Duration.ofDays(365);
     private static final long YEAR_10000_MILLIS = 253_402_300_800_000L;
 
@@ -36,13 +38,17 @@ record PasswordChange(@Nullable String hash, long nowMillis) {
 
     private List<Replaced> replaced(Role role, @Nullable String overlap) {
         List<Replaced> running = role.validity().overlappingAt(nowMillis);
+        String current = role.passwordHash();
+        boolean isRepeated = hash != null && hash.equals(current);
         if (overlap == null) {
-            return hash == null ? running : List.of();
+            return hash == null || isRepeated ? running : List.of();
         }
         long end = nowMillis + millis(overlap);
-        String current = role.passwordHash();
         if (end == nowMillis) {
             return List.of();
+        }
+        if (isRepeated) {
+            return shortened(role, running, end);
         }
         if (current == null || role.validity().isExpiredAt(nowMillis)) {
             throw CqlException.invalid(
@@ -64,6 +70,23 @@ record PasswordChange(@Nullable String hash, long nowMillis) {
         }
         List<Replaced> all = new ArrayList<>(running);
         all.addFirst(new Replaced(current, end));
+        return all;
+    }
+
+    /// A repeated rotation never extends its overlap, or a periodic script would keep the old password valid for ever.
+    private List<Replaced> shortened(Role role, List<Replaced> running, long end) {
+        if (running.isEmpty()) {
+            return running;
+        }
+        List<Replaced> all = new ArrayList<>(running);
+        Replaced latest = all.getFirst();
+        if (end <= latest.untilMillis()) {
+            all.set(0, new Replaced(latest.hash(), end));
+        } else {
+            warnings.accept(
+                    "Role %s already has this password, so its overlap still ends on %s; OVERLAP without a password extends it"
+                            .formatted(role.name(), Expiry.text(latest.untilMillis())));
+        }
         return all;
     }
 

@@ -256,7 +256,7 @@ public final class RoleStatements {
                     new RolePlanner(
                             caller,
                             datacenters.get(),
-                            new PasswordChange(passwordHash, startMillis));
+                            new PasswordChange(passwordHash, startMillis, found::add));
             GrantPlanner grants = new GrantPlanner(caller, schema.get(), keyspace, found::add);
             AccessKeyPlanner keys = new AccessKeyPlanner(caller);
             List<RoleChange> changes =
@@ -307,6 +307,10 @@ public final class RoleStatements {
                                 throw new IllegalStateException("LIST changes nothing");
                     };
             changes.forEach(change -> warnIfExpired(change, found));
+            if (statement instanceof AuthStatement.GrantRole
+                    || Boolean.TRUE.equals(options.superuser())) {
+                found.addAll(rules.liftedLimits(catalog, catalog.apply(changes)));
+            }
             warnings = found;
             isEffective = !changes.isEmpty();
             return changes;

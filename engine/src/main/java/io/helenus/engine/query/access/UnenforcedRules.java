@@ -7,16 +7,20 @@ import io.helenus.cql.ast.ColumnDefinition;
 import io.helenus.cql.ast.SchemaStatement;
 import io.helenus.engine.cluster.auth.AuthorizerOptions;
 import io.helenus.engine.cluster.auth.AuthorizerOptions.CidrMode;
+import io.helenus.engine.cluster.auth.Role;
+import io.helenus.engine.cluster.auth.RoleCatalog;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.query.Request;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// Refuses a statement that defines an access rule which this node would not enforce.
 ///
 /// A rule is stored with a warning instead if its author cannot be misled: in the two modes that exist to prepare rules
 /// (`auth_transitional_mode` and `MONITOR`), in an embedded session, and in a restore, which must not lose rules.
+/// `REVOKE` only ever gets the warning, so that stale grants can be removed before they take effect.
 public final class UnenforcedRules {
     /// The key of the custom payload that marks a statement of a restore. It grants no permission.
     public static final String RESTORE_PAYLOAD_KEY = "helenus-restore";
@@ -32,7 +36,8 @@ public final class UnenforcedRules {
     public UnenforcedRules(AuthorizerOptions checks, Request request) {
         this.checks = checks;
         stores =
-                request.client.isInternal()
+                checks.transitional()
+                        || request.client.isInternal()
                         || request.customPayload().containsKey(RESTORE_PAYLOAD_KEY);
     }
 
@@ -40,9 +45,9 @@ public final class UnenforcedRules {
     /// @return warnings for the client
     List<String> check(AuthStatement statement, RoleOptions options, boolean isSuperuser) {
         if (statement instanceof AuthStatement.GrantPermissions) {
-            needsAuthorizer("GRANT");
+            needsAuthorizer("GRANT", this::refuse);
         } else if (statement instanceof AuthStatement.RevokePermissions) {
-            needsAuthorizer("REVOKE");
+            needsAuthorizer("REVOKE", this::warn);
         }
         if (restricts(options.datacenters())) {
             String rule = "ACCESS TO DATACENTERS";
@@ -68,14 +73,39 @@ public final class UnenforcedRules {
     /// @return warnings for the client
     public List<String> check(SchemaStatement statement) {
         if (!checks.isLocalAndOpen() && setsMask(statement)) {
-            needsAuthorizer("MASKED WITH");
+            needsAuthorizer("MASKED WITH", this::refuse);
         }
         return warnings;
     }
 
-    private void needsAuthorizer(String rule) {
+    /// Warnings about the `ACCESS` limits of the roles that a change makes superusers, directly or by inheritance.
+    List<String> liftedLimits(RoleCatalog before, RoleCatalog after) {
+        boolean liftsCidrs = checks.cidrMode() != CidrMode.OFF && !checks.cidrChecksSuperusers();
+        List<String> lifted = new ArrayList<>();
+        for (Role role : after.roles().values()) {
+            List<String> limits = new ArrayList<>();
+            if (checks.checksDatacenters() && !role.datacenters().isEmpty()) {
+                limits.add("ACCESS TO DATACENTERS");
+            }
+            if (liftsCidrs && !role.cidrGroups().isEmpty()) {
+                limits.add("ACCESS FROM CIDRS");
+            }
+            String name = role.name();
+            if (!limits.isEmpty()
+                    && before.role(name) != null
+                    && !before.access(name).isSuperuser()
+                    && after.access(name).isSuperuser()) {
+                for (String limit : limits) {
+                    lifted.add(warning(limit + " of role " + name, "the role is a superuser"));
+                }
+            }
+        }
+        return lifted;
+    }
+
+    private void needsAuthorizer(String rule, BiConsumer<String, String> withoutAuthorizer) {
         if (!checks.checksPermissions()) {
-            refuse(rule, "authorizer is AllowAllAuthorizer");
+            withoutAuthorizer.accept(rule, "authorizer is AllowAllAuthorizer");
         } else if (checks.transitional()) {
             warn(rule, "auth_transitional_mode is true");
         }
@@ -90,7 +120,11 @@ public final class UnenforcedRules {
     }
 
     private void warn(String rule, String reason) {
-        warnings.add("%s %s while %s".formatted(rule, WARNING, reason));
+        warnings.add(warning(rule, reason));
+    }
+
+    private static String warning(String rule, String reason) {
+        return "%s %s while %s".formatted(rule, WARNING, reason);
     }
 
     private static boolean restricts(@Nullable Access access) {

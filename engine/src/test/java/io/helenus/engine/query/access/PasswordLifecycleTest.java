@@ -72,6 +72,26 @@ final class PasswordLifecycleTest {
     }
 
     @Test
+    void settingTheCurrentPasswordAgainLeavesItsOverlapAlone() throws IOException {
+        String set = "ALTER ROLE app WITH PASSWORD = '%s'".formatted(NEW);
+        String rotation = set + " AND OVERLAP = 1h";
+        try (Helenus node = start()) {
+            SecuredNodes.administer(node, SecuredNodes.createUser("app"), rotation);
+            try (PeerConnection old = SecuredNodes.logIn(node, "app")) {
+                advance(Duration.ofMinutes(10));
+                SecuredNodes.administer(node, set, rotation, rotation, rotation);
+                assertThat(run(old, "LIST ROLES")).contains("2040-01-01T01:00");
+                assertThat(run(old, rotation)).contains("still ends on 2040-01-01");
+            }
+            assertThat(logIn(node, "pw")).isEqualTo("done");
+
+            SecuredNodes.administer(node, set + " AND OVERLAP = 0s", rotation);
+            assertThat(logIn(node, "pw")).contains("incorrect");
+            assertThat(logIn(node, NEW)).isEqualTo("done");
+        }
+    }
+
+    @Test
     void rememberedPasswordsEndWithTheirOverlapAndTheirExpiry() throws IOException {
         try (Helenus node = start()) {
             SecuredNodes.administer(

@@ -100,7 +100,6 @@ final class UnenforcedRulesTest {
         String script =
                 """
                 GRANT SELECT ON ks.t TO app | AllowAllAuthorizer
-                REVOKE SELECT ON ks.t FROM app | AllowAllAuthorizer
                 CREATE TABLE ks.m (k int PRIMARY KEY, v text MASKED WITH DEFAULT) | AllowAllAuthorizer
                 ALTER TABLE ks.t ADD w text MASKED WITH DEFAULT | AllowAllAuthorizer
                 ALTER TABLE ks.t ALTER v MASKED WITH DEFAULT | AllowAllAuthorizer
@@ -127,6 +126,52 @@ final class UnenforcedRulesTest {
             assertThat(run(app, READ)).contains("real");
             assertThat(app.query(GRANT).lines())
                     .containsExactly(denied("app", "AUTHORIZE", "ks.t"));
+        }
+    }
+
+    @Test
+    void aNodeWithoutAnAuthorizerRevokesWithAWarning() throws IOException {
+        try (Helenus node = start("authorizer=AllowAllAuthorizer");
+                PeerConnection admin = logIn(node, "admin")) {
+            administer(node, GRANT);
+            assertThat(run(admin, "REVOKE SELECT ON ks.t FROM app"))
+                    .contains("done", "not enforced while authorizer is AllowAllAuthorizer");
+            assertThat(run(admin, "LIST ALL PERMISSIONS OF app")).doesNotContain("ks.t");
+        }
+    }
+
+    @Test
+    void transitionalModeStoresRulesThatAreTurnedOff() throws IOException {
+        try (Helenus node =
+                        start(
+                                "auth_transitional_mode=true",
+                                "authorizer=AllowAllAuthorizer",
+                                "network_authorizer=AllowAllNetworkAuthorizer");
+                PeerConnection admin = logIn(node, "admin")) {
+            for (String rule : List.of(GRANT, MASK, "ALTER ROLE app WITH " + DATACENTERS)) {
+                assertThat(run(admin, rule)).doesNotContain("!").contains("authorizer is AllowAll");
+            }
+            assertThat(run(admin, "LIST ALL PERMISSIONS OF app")).contains("ks.t");
+        }
+    }
+
+    @Test
+    void aRoleThatBecomesASuperuserLosesItsLimitsWithAWarning() throws IOException {
+        try (Helenus node = start();
+                PeerConnection admin = logIn(node, "admin")) {
+            administer(
+                    node,
+                    "ALTER ROLE app WITH " + DATACENTERS,
+                    "CREATE ROLE team",
+                    "CREATE ROLE root WITH SUPERUSER = true");
+            String lifted = "ACCESS TO DATACENTERS of role app is stored, but not enforced";
+            assertThat(run(admin, "GRANT team TO app")).isEqualTo("[done] []");
+            for (String role : List.of("app", "team")) {
+                String alter = "ALTER ROLE %s WITH SUPERUSER = ".formatted(role);
+                assertThat(run(admin, alter + true)).contains("done", lifted);
+                assertThat(run(admin, alter + false)).isEqualTo("[done] []");
+            }
+            assertThat(run(admin, "GRANT root TO team")).contains("done", lifted);
         }
     }
 
