@@ -35,6 +35,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -56,6 +57,9 @@ final class AdminConnection extends HttpConnection<FullHttpRequest> {
 
     private final AdminServer.Shared shared;
     private boolean hasRequest;
+
+    /// The end of the login races with the result of the operation.
+    private final AtomicBoolean hasResponse = new AtomicBoolean();
 
     /// For a response with status 401. Other threads read it after a hand-off.
     private String challenge = "";
@@ -119,11 +123,7 @@ final class AdminConnection extends HttpConnection<FullHttpRequest> {
                             logins.sessions().extend(token);
                             answer(200, Json.object());
                         } else {
-                            login.onEnd(
-                                    channel.closeFuture(),
-                                    () -> {
-                                        var _ = channel.close();
-                                    });
+                            login.onEnd(channel.closeFuture(), this::loginEnded);
                             submit(received, login);
                         }
                     });
@@ -138,6 +138,13 @@ final class AdminConnection extends HttpConnection<FullHttpRequest> {
             }
             default -> submit(received, Login.ANONYMOUS);
         }
+    }
+
+    /// On any thread.
+    private void loginEnded() {
+        answer(
+                AdminException.Reason.UNAUTHENTICATED.status(),
+                error("The login has ended; the operation continues if it has started"));
     }
 
     private <T> void then(CompletionStage<T> login, Consumer<T> admitted) {
@@ -235,7 +242,7 @@ final class AdminConnection extends HttpConnection<FullHttpRequest> {
                                     http.headers(),
                                     request.path(),
                                     signIn == null ? null : signIn.tokenOrigin());
-                            send(http);
+                            respond(http);
                         } else {
                             fail(operation, failure);
                         }
@@ -392,7 +399,15 @@ final class AdminConnection extends HttpConnection<FullHttpRequest> {
     }
 
     private void answer(int status, Json answer) {
-        send(encode(WebApplication.Response.json(status, answer)));
+        respond(encode(WebApplication.Response.json(status, answer)));
+    }
+
+    private void respond(FullHttpResponse response) {
+        if (hasResponse.compareAndSet(false, true)) {
+            send(response);
+        } else {
+            var _ = response.release();
+        }
     }
 
     private FullHttpResponse encode(WebApplication.Response answer) {
