@@ -238,8 +238,8 @@ final class Configuration {
         return new ClientSecurity(TokenFile.USERNAME, tokens.token(), tls, tokens);
     }
 
-    /// No option has asked for the token of `helenus login`, so it goes only to its own hosts, and never over a network in
-    /// plain text. A problem with it is only a warning, because the node may need no login.
+    /// No option has asked for the token of `helenus login`, so it goes only to its own hosts, and beyond loopback only
+    /// to a verified node. A problem with it is only a warning, because the node may need no login.
     private ClientSecurity withSavedToken(String host, @Nullable TlsOptions tls) {
         TokenFile tokens = environment.tokenFile();
         try {
@@ -247,10 +247,12 @@ final class Configuration {
             if (login != null && login.isFor(host)) {
                 if (TlsOptions.isRequired(tls) || IdentityProvider.isLoopback(host)) {
                     return withToken(tokens, tls);
-                } else if (tls != null) {
+                } else if (tls != null && tls.validate()) {
                     return withToken(tokens, unasked(Use.FOR_TOKEN, host));
                 }
-                warnings.add("Warning: The saved token is not sent to " + host + " without --ssl.");
+                warnings.add(
+                        "Warning: The saved token is not sent to %s, because the node is not verified. Give --ssl, or its CA in $SSL_CERTFILE."
+                                .formatted(host));
             }
         } catch (IOException e) {
             warnings.add("Warning: The saved token is not used: " + e.getMessage() + ".");

@@ -72,10 +72,18 @@ final class TokenSettingsTest {
         assertThat(security("127.0.0.1", "ann").password()).isEqualTo("ann");
         assertThat(security("127.0.0.2", null)).isEqualTo(ANONYMOUS);
         assertThat(warnings).isEmpty();
+        assertThat(security("db.invalid", null)).isEqualTo(ANONYMOUS);
+        assertThat(warnings.removeLast()).contains("not verified", "--ssl", "$SSL_CERTFILE");
+        Path authority = home.resolve("ca.pem");
+        variables.put("SSL_CERTFILE", authority.toString());
         ClientSecurity remote = security("db.invalid", null);
         assertThat(remote.password()).isEqualTo(TOKEN);
         assertThat(remote.tls())
-                .isEqualTo(TlsOptions.unasked(TlsOptions.Use.FOR_TOKEN, null, true));
+                .isEqualTo(TlsOptions.unasked(TlsOptions.Use.FOR_TOKEN, authority, true));
+        variables.put("SSL_VALIDATE", "false");
+        assertThat(security("db.invalid", null)).isEqualTo(ANONYMOUS);
+        assertThat(warnings.removeLast()).contains("not verified");
+        variables.remove("SSL_VALIDATE");
         Files.writeString(home.resolve(".helenus/cqlshrc"), "[connection]\nssl = false\n");
         ShellEnvironment environment =
                 ScopedValue.where(ShellEnvironment.VARIABLES, variables)
@@ -85,7 +93,7 @@ final class TokenSettingsTest {
                         new ConnectionSettings(ConnectionSettings.Client.SHELL, given, environment)
                                 .security("db.invalid", warnings::add))
                 .isEqualTo(ClientSecurity.NONE);
-        assertThat(warnings).singleElement().asString().contains("without --ssl");
+        assertThat(warnings).singleElement().asString().contains("is not sent to db.invalid");
     }
 
     @Test

@@ -159,6 +159,9 @@ final class StatementRunner {
             return new CountRunner(holder, output, nanoTime).execute(request);
         }
         Page page = holder.client().execute(request);
+        if (kind.equals("ALTER")) {
+            OwnPassword.follow(cql, page, holder, output);
+        }
         if (SCHEMA_CHANGES.contains(kind)) {
             names.forget();
             if (!page.schemaInAgreement()) {

@@ -28,11 +28,14 @@ final class CopyShell implements AutoCloseable {
     private final Helenus node;
 
     CopyShell(Path directory) throws IOException {
+        this(directory, Helenus.embedded());
+    }
+
+    CopyShell(Path directory, Helenus.Builder builder) throws IOException {
         folder = Files.createDirectories(directory.resolve("shell"));
         int storagePort = Reserved.port();
         node =
-                Helenus.embedded()
-                        .dataDirectory(directory.resolve("node"))
+                builder.dataDirectory(directory.resolve("node"))
                         .nativeAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                         .set("storage_port", Integer.toString(storagePort))
                         .set("dynamic_data_masking_enabled", "true")
