@@ -257,6 +257,9 @@ final class NodeAccess implements NodeService {
     @Override
     public void collect(MetricSnapshot out) {
         tls.collect(out);
+        // A restore without the admin port reads it to recognize a new cluster.
+        out.gauge("helenus_dropped_roles", "Roles that the cluster has dropped since its creation.")
+                .add(authorizer.roles().catalog().droppedCount());
     }
 
     @Override

@@ -61,6 +61,11 @@ public final class RoleCatalog {
         return lastId;
     }
 
+    /// The number of roles that have ever been dropped.
+    public long droppedCount() {
+        return lastId - roles.size();
+    }
+
     /// Null below feature level 7, and until the first role is created.
     public @Nullable PagingKey pagingKey() {
         return pagingKey;

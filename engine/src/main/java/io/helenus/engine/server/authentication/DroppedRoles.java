@@ -18,7 +18,7 @@ final class DroppedRoles {
 
     /// Notes the drops since the last catalog. An older catalog is ignored.
     synchronized void update(RoleCatalog catalog, long nowMicros) {
-        long drops = drops(catalog) - drops(last);
+        long drops = catalog.droppedCount() - last.droppedCount();
         if (drops > 0) {
             List<String> names =
                     last.roles().values().stream()
@@ -34,10 +34,6 @@ final class DroppedRoles {
         if (drops >= 0 && catalog.lastId() >= last.lastId()) {
             last = catalog;
         }
-    }
-
-    private static long drops(RoleCatalog catalog) {
-        return catalog.lastId() - catalog.roles().size();
     }
 
     private static boolean isDropped(Role role, RoleCatalog catalog) {

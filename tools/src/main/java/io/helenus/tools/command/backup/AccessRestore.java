@@ -16,6 +16,7 @@ import io.helenus.tools.lib.client.DriverFailures;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -45,7 +46,7 @@ record AccessRestore(
         WITH_ROLES
     }
 
-    /// @param hasHistory whether the target is the source's own cluster, or is known to have dropped a role
+    /// @param hasHistory whether the target is the source's own cluster, or may have dropped a role
     /// @param keys the source from which a node is to restore access keys; null if there are none besides those in `roles`
     record Source(
             RoleCatalog roles,
@@ -57,27 +58,35 @@ record AccessRestore(
     /// half-restored cluster, and the settings last, so that no guardrail refuses a part of the restore.
     ///
     /// @param tables that were restored
+    /// @param hasBegun whether an earlier run may have begun this restore, even without `--resume`
     /// @return the number of restored roles
-    int run(Source source, List<TableSchema> tables) throws IOException {
+    int run(Source source, List<TableSchema> tables, boolean hasBegun) throws IOException {
         Mode mode = options.access();
         boolean isWhole = mode != Mode.REHEARSAL && options.selection().isAll();
         boolean isWanted =
                 isWhole
                         && (mode == Mode.WITH_ROLES
-                                || (!source.hasHistory() && hasOnlySuperusers()));
+                                || (!source.hasHistory() && hasOnlyOperatorRoles()));
         boolean withRoles = isWanted && mode != Mode.WITHOUT_ROLES;
         if (withRoles) {
-            // The server warns of each grant that a role has already.
-            RoleRestore roles = new RoleRestore(cluster.quiet(), admin, problems);
-            for (String warning : roles.run(source.roles(), source.keys())) {
-                cluster.warnings().println("Warning: " + warning);
-            }
+            restoreRoles(source);
         } else if (mode == Mode.DEFAULT && !source.roles().isEmpty()) {
             reportRoles(source.roles(), isWhole);
             reportGrants(source.roles(), tables);
+            if (isWhole
+                    && !source.hasHistory()
+                    && (hasBegun || options.resume())
+                    && hasRoleOf(source.roles())) {
+                problems.add(
+                        "Roles and settings: an earlier run may have restored only some of them. Add --roles to complete them, or --no-roles to leave them as they are");
+            }
         }
         if (isWhole) {
-            restoreSettings(source.settings(), isWanted);
+            try {
+                restoreSettings(source.settings(), isWanted);
+            } catch (IOException e) {
+                problems.add("Settings: " + BackupException.describe(e));
+            }
         }
         out.flush();
         if (!problems.isEmpty()) {
@@ -89,6 +98,18 @@ record AccessRestore(
                             .formatted(String.join(System.lineSeparator(), problems)));
         }
         return withRoles ? source.roles().roles().size() : 0;
+    }
+
+    private void restoreRoles(Source source) throws IOException {
+        // The server warns of each grant that a role has already.
+        RoleRestore roles = new RoleRestore(cluster.quiet(), admin, problems);
+        try {
+            for (String warning : roles.run(source.roles(), source.keys())) {
+                cluster.warnings().println("Warning: " + warning);
+            }
+        } catch (IOException e) {
+            problems.add("Roles: " + BackupException.describe(e));
+        }
     }
 
     private void reportRoles(RoleCatalog roles, boolean isWhole) throws IOException {
@@ -173,10 +194,54 @@ record AccessRestore(
         print("Restored these settings:", restored);
     }
 
+    /// True also if the cluster does not say, like release 1.3, or if the session may not read it.
+    boolean mayHaveDroppedRole() throws IOException {
+        List<Row> count =
+                rows("SELECT value FROM system_views.metrics WHERE name = 'helenus_dropped_roles'");
+        return count == null || count.isEmpty() || count.getFirst().getDouble(0) > 0;
+    }
+
+    /// Whether each role is a superuser or can only read metrics, like the one that the Helm chart creates in a new cluster.
     /// False also if the session may not read the roles.
-    private boolean hasOnlySuperusers() throws IOException {
-        List<Row> roles = rows("SELECT is_superuser FROM system_auth.roles");
-        return roles != null && roles.stream().allMatch(role -> role.getBoolean(0));
+    private boolean hasOnlyOperatorRoles() throws IOException {
+        List<Row> roles = rows("SELECT role, is_superuser, member_of FROM system_auth.roles");
+        List<Row> grants =
+                rows("SELECT role, resource, permissions FROM system_auth.role_permissions");
+        if (roles == null || grants == null) {
+            return false;
+        }
+        String mbeans = Resource.ALL_MBEANS.path(List.of());
+        Set<String> select = Set.of(Permission.SELECT.name());
+        Map<String, Boolean> monitors = new HashMap<>();
+        for (Row grant : grants) {
+            monitors.merge(
+                    grant.getString(0),
+                    mbeans.equals(grant.getString(1))
+                            && select.equals(grant.getSet(2, String.class)),
+                    Boolean::logicalAnd);
+        }
+        return roles.stream()
+                .allMatch(role ->
+                        role.getBoolean(1)
+                                || (role.isNull(2)
+                                        && monitors.getOrDefault(role.getString(0), false)));
+    }
+
+    /// Whether the cluster has a role of the source, other than a superuser, with the same salted hash or none.
+    private boolean hasRoleOf(RoleCatalog source) throws IOException {
+        List<Row> roles = rows("SELECT role, salted_hash FROM system_auth.roles");
+        for (Row row : Objects.requireNonNullElse(roles, List.<Row>of())) {
+            Role role = source.role(Objects.requireNonNull(row.getString(0)));
+            String hash = row.getString(1);
+            if (role != null
+                    && !role.superuser()
+                    && (Objects.equals(hash, role.passwordHash())
+                            || role.validity().replaced().stream()
+                                    .anyMatch(earlier -> earlier.hash().equals(hash)))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private @Nullable Set<String> texts(String query, String column) throws IOException {

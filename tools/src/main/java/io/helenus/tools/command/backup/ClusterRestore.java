@@ -121,7 +121,7 @@ record ClusterRestore(
         try {
             int roles =
                     new AccessRestore(options, cluster, admin, out, problems)
-                            .run(access(plan, definitions, resolved), started);
+                            .run(access(plan, definitions, resolved), started, started.isEmpty());
             RestoreCommand.printResult(out, started.size(), watch.totalBytes(), roles);
         } catch (BackupException e) {
             throw new IncompleteException(e, options.merge());

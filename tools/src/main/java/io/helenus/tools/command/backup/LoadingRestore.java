@@ -53,6 +53,7 @@ record LoadingRestore(
         out.flush();
         WorkDirectory directory =
                 WorkDirectory.open(options.work(), backup.header().id(), cluster.identity());
+        boolean hasBegun = Files.exists(directory.journal());
         int roles;
         try {
             SchemaRestore schema =
@@ -71,14 +72,16 @@ record LoadingRestore(
                             schema.journal(),
                             options.undropped(),
                             problems));
-            boolean isOwn = state.nodes().keySet().stream().anyMatch(cluster::hasNode);
-            var access =
-                    new AccessRestore.Source(state.roles(), state.settings().values(), isOwn, null);
+            AccessRestore access = new AccessRestore(options, cluster, admin, out, problems);
+            boolean hasHistory =
+                    state.nodes().keySet().stream().anyMatch(cluster::hasNode)
+                            || access.mayHaveDroppedRole();
             roles =
-                    new AccessRestore(options, cluster, admin, out, problems)
-                            .run(
-                                    access,
-                                    plan.tables().stream().map(RestorePlan.Table::schema).toList());
+                    access.run(
+                            new AccessRestore.Source(
+                                    state.roles(), state.settings().values(), hasHistory, null),
+                            plan.tables().stream().map(RestorePlan.Table::schema).toList(),
+                            hasBegun);
         } catch (IOException e) {
             if (!Files.exists(directory.journal())) {
                 directory.delete();

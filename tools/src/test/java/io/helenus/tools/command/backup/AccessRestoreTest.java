@@ -12,6 +12,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Only a new cluster gets the roles and settings of a restore's source.
 @Tag("extended")
@@ -58,10 +59,15 @@ final class AccessRestoreTest {
     }
 
     private String restore(BackupNode node, String source, boolean throughTool) throws IOException {
+        return restore(0, node, source, throughTool);
+    }
+
+    private String restore(int code, BackupNode node, String source, boolean throughTool)
+            throws IOException {
         String line =
                 "restore %s -u cassandra --password %s --from file://%s"
                         .formatted(source, PASSWORD, directory.resolve("source-location"));
-        return throughTool ? node.runWithoutAdminPort(0, line) : node.run(0, line);
+        return throughTool ? node.runWithoutAdminPort(code, line) : node.run(code, line);
     }
 
     private static String access(BackupNode node) {
@@ -98,6 +104,50 @@ final class AccessRestoreTest {
         assertThat(access(node) + settings(node)).isEqualTo(before);
     }
 
+    private void backUpSource() throws IOException {
+        try (BackupNode node = start("source")) {
+            node.execute(SOURCE);
+            var _ = node.run(0, "create --name b -u cassandra --password " + PASSWORD);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aClusterThatHasDroppedARoleIsNotNew(boolean throughTool) throws IOException {
+        backUpSource();
+        try (BackupNode node = start("target")) {
+            node.execute("CREATE ROLE leaver; DROP ROLE leaver");
+
+            assertThat(restore(node, "--name b", throughTool))
+                    .contains("Only the source has the roles leaver, moved. --roles");
+            assertThat(node.rows("LIST ROLES").toString()).doesNotContain("leaver");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRestoreThatResumesAfterSomeRolesFailsUntilItGetsRoles(boolean throughTool)
+            throws IOException {
+        backUpSource();
+        try (BackupNode node = start("target")) {
+            node.execute("CREATE ROLE moved"); // as an interrupted run has left it
+
+            assertThat(restore(1, node, "--name b --resume", throughTool))
+                    .contains("Add --roles to complete them");
+            assertThat(
+                            restore(
+                                    1,
+                                    node,
+                                    throughTool ? "--name b --resume" : "--name b",
+                                    throughTool))
+                    .contains("Add --roles to complete them");
+
+            var _ = restore(node, "--name b --resume --roles", throughTool);
+            assertThat(access(node)).contains("spiffe://k/leaver", "<all keyspaces>");
+            assertThat(settings(node)).contains("4321");
+        }
+    }
+
     @ParameterizedTest
     @CsvSource({"false, false", "false, true", "true, false"})
     void rolesAndSettingsReturnOnlyToANewCluster(boolean fromArchive, boolean throughTool)
@@ -121,6 +171,7 @@ final class AccessRestoreTest {
         }
         try (BackupNode node = start("target")) {
             node.execute("ALTER SYSTEM SET max_hint_window = '2h'");
+            node.execute("CREATE ROLE metrics; GRANT SELECT ON ALL MBEANS TO metrics");
 
             assertThat(restore(node, source, throughTool))
                     .contains("Restored these settings", "SET tombstone_failure_threshold = '4321'")

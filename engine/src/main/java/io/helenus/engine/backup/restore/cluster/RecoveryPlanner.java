@@ -178,7 +178,7 @@ record RecoveryPlanner(
                         settings.put(name, value);
                     }
                 });
-        boolean hasDroppedRole = state.roles().lastId() > state.roles().roles().size();
+        boolean hasDroppedRole = state.roles().droppedCount() > 0;
         return Json.object()
                 .put("cluster", point.cluster().toString())
                 .put("moment", point.moment().toString())
