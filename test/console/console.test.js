@@ -105,6 +105,8 @@ describe('the console', () => {
     }
     await cluster.execute(`CREATE ROLE '${READER.username}' WITH LOGIN = true AND PASSWORD = '${READER.password}'`);
     await cluster.execute(`GRANT SELECT ON shop.notes TO '${READER.username}'`);
+    await cluster.execute(`CREATE ROLE watcher WITH LOGIN = true AND PASSWORD = '${READER.password}'`);
+    await cluster.execute('GRANT SELECT ON ALL MBEANS TO watcher');
     for (const node of cluster.nodes) await cluster.post(node, '/v1/repair', { keyspace: 'shop', tables: ['notes'] });
     await cluster.addPhotos(24);
     stopLoad = cluster.load(SCRIPT, () => ({ reads: 1, writes: 1 }));
@@ -190,6 +192,11 @@ describe('the console', () => {
     await see(card('Most read').locator('tbody tr').first(), 'shop.carts', SCRIPT);
     await see(card('Most written').locator('tbody tr').first(), 'shop.carts', SCRIPT);
     await screenshot('hot-partitions');
+    const tab = await openConsole({ ...READER, username: 'watcher' }, 'light');
+    await open('Hot partitions', tab);
+    await see(card('Most read', tab).locator('tbody tr').first(), 'shop.carts', 'No permission');
+    assert.doesNotMatch(await tab.locator('main').innerText(), /script|token/);
+    await tab.context().close();
     await stopLoad?.();
     await seeRow('Hottest in a period', 'shop.carts', SCRIPT, 'write');
   });
@@ -345,8 +352,6 @@ describe('the console', () => {
     await seeRow('Largest partitions', 'shop.carts', SCRIPT, /9\d(\.\d)? KiB/);
     await seeRow('Largest partitions', 'shop.photos', /256(\.\d)? KiB/);
     await screenshot('largest-partitions');
-    await cluster.execute(`CREATE ROLE watcher WITH LOGIN = true AND PASSWORD = '${READER.password}'`);
-    await cluster.execute('GRANT SELECT ON ALL MBEANS TO watcher');
     const tab = await openConsole({ ...READER, username: 'watcher' }, 'light');
     await open('Tables', tab);
     await see(card('Largest partitions', tab).locator('tr'), 'shop.carts', 'No permission');

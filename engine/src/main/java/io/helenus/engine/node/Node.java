@@ -217,7 +217,9 @@ public final class Node implements AutoCloseable {
         rollback = services.add(JOBS, newRollbackRecovery());
         services.add(JOBS, new BackupWiring(node, files.location(), stored.archive()));
         services.add(JOBS, restore);
-        admin = new NodeAdmin(opened, node, parts, peers, statistics, queries, services::notices);
+        admin =
+                new NodeAdmin(
+                        opened, node, parts, peers, statistics, queries, access, services::notices);
         services.add(JOBS, admin);
         services.add(JOBS, new NodeActivation(node, peers::transfers));
         services.add(JOBS, new NodeRegions(node, repair.service()));
@@ -288,8 +290,7 @@ public final class Node implements AutoCloseable {
 
     private NodeHistory newHistory() {
         MetricSource requests = out -> services.collectFrom(List.of(statistics, dynamo), out);
-        return new NodeHistory(
-                node, requests, metrics().topPartitions(), access.roles().authorizer());
+        return new NodeHistory(node, requests, metrics().topPartitions());
     }
 
     private RollbackRecovery newRollbackRecovery() throws IOException {
@@ -321,7 +322,7 @@ public final class Node implements AutoCloseable {
         exportMetrics(control);
         boolean isJoining = metadata.isJoining();
         if (isJoining) { // a bootstrap may take hours, and operators watch or abort it
-            admin.listen(control, services, access, ports.clients(), statements);
+            admin.listen(control, services, ports.clients(), statements);
         }
         if (!peers.isAlone()) { // serve no client before it is clear which nodes are there
             peers.listen(node, access.streamSecurity());
@@ -337,7 +338,7 @@ public final class Node implements AutoCloseable {
         control.started();
         metadata.resumeOperations(node.health(), control::resumeDecommission);
         if (!isJoining) {
-            admin.listen(control, services, access, ports.clients(), statements);
+            admin.listen(control, services, ports.clients(), statements);
         }
         // A start that fails keeps the port open until JOBS, for the response to abortbootstrap.
         parts.add(ADMIN, "admin port", admin);

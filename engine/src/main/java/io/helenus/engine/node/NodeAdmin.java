@@ -22,6 +22,7 @@ import io.helenus.engine.server.admin.AdminRoute;
 import io.helenus.engine.server.admin.AdminServer;
 import io.helenus.engine.server.admin.ConsoleSessions;
 import io.helenus.engine.server.admin.NodeControl;
+import io.helenus.engine.server.admin.PartitionKeyGuard;
 import io.helenus.engine.server.admin.TableSelection;
 import io.helenus.engine.server.admin.routes.CompactionRoutes;
 import io.helenus.engine.server.admin.routes.DamageRoutes;
@@ -77,6 +78,8 @@ final class NodeAdmin implements NodeService {
     private final NodePeers peers;
     private final NodeStatistics statistics;
     private final NodeQueries queries;
+    private final NodeAccess access;
+    private final PartitionKeyGuard keys;
     private final Supplier<List<String>> notices;
     private final ExecutorService workers;
     private final ClusterCollector collector;
@@ -89,6 +92,7 @@ final class NodeAdmin implements NodeService {
             NodePeers peers,
             NodeStatistics statistics,
             NodeQueries queries,
+            NodeAccess access,
             Supplier<List<String>> notices) {
         this.notices = notices;
         this.opened = opened;
@@ -97,6 +101,8 @@ final class NodeAdmin implements NodeService {
         this.peers = peers;
         this.statistics = statistics;
         this.queries = queries;
+        this.access = access;
+        keys = new PartitionKeyGuard(node.schemas()::current, access.roles().authorizer());
         workers = node.executors().bounded("helenus-admin", WORKERS, QUEUE, IDLE_SECONDS);
         collector = new ClusterCollector(workers, node.messenger());
     }
@@ -161,7 +167,7 @@ final class NodeAdmin implements NodeService {
                         NodeEncryption.routes(
                                 opened.environment(), opened.options(), node.storage()),
                         opened.agreed().routes(control),
-                        new SSTableRoutes(tables, node.compactions()).routes(),
+                        new SSTableRoutes(tables, node.compactions(), keys).routes(),
                         new LimitRoutes(
                                         node.replication().calls,
                                         cluster.timeouts(),
@@ -181,7 +187,6 @@ final class NodeAdmin implements NodeService {
     void listen(
             NodeControl control,
             NodeServices services,
-            NodeAccess access,
             @Nullable ClientService clients,
             StatementStatistics statements)
             throws IOException {
@@ -205,6 +210,7 @@ final class NodeAdmin implements NodeService {
         all.add(nodes);
         all.add(SettingComparison.route(nodes));
         all.add(new RouteIndex(all).route());
+        all.replaceAll(keys::protect);
         AdminServer started =
                 AdminServer.start(
                         address,

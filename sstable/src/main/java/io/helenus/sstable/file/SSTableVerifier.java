@@ -305,14 +305,15 @@ public final class SSTableVerifier {
                 lastKey.array(), 0, lastKey.length(), separator, 0, separator.length);
     }
 
+    /// The messages have no key, because roles that may not read the table see them.
     private void verifyItem(long offset) {
         byte[] key = data.keyArray;
         int length = data.keyLength;
         if (length <= RowKeys.PARTITION_KEY_OFFSET || length <= RowKeys.partitionLength(key, 0)) {
-            throw corrupt(offset, "no row key: " + SSTableFormat.hex(key, 0, length));
+            throw corrupt(offset, "a key of " + length + " bytes is no row key");
         }
         if (knowsLast && data.compareKey(lastKey.array(), 0, lastKey.length()) <= 0) {
-            throw corrupt(offset, "keys do not ascend: " + SSTableFormat.hex(key, 0, length));
+            throw corrupt(offset, "keys do not ascend");
         }
         boolean samePartition = knowsLast && RowKeys.samePartition(key, 0, lastKey.array(), 0);
         if (!samePartition) {
@@ -327,7 +328,7 @@ public final class SSTableVerifier {
                             || BloomFilter.mayContain(
                                     filter, 0, filter.length, BloomFilter.hash(key, 0));
             if (!admits) {
-                throw corrupt(offset, "the filter denies " + SSTableFormat.hex(key, 0, length));
+                throw corrupt(offset, "the filter denies a key of the block");
             }
         }
         verifyContent(offset, key, length);
@@ -341,9 +342,7 @@ public final class SSTableVerifier {
         int at = data.valueOffset;
         if (data.code == BlockFormat.CODE_BOUNDARY) {
             if (data.beforeTimestamp(at) != timestamp || data.beforeTime(at) != time) {
-                throw corrupt(
-                        offset,
-                        "another deletion is in force at " + SSTableFormat.hex(key, 0, length));
+                throw corrupt(offset, "another deletion is in force at a boundary");
             }
             timestamp = data.afterTimestamp(at);
             time = data.afterTime(at);

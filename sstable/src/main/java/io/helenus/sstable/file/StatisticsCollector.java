@@ -84,8 +84,7 @@ final class StatisticsCollector {
         }
         if (at != end) {
             throw new IllegalArgumentException(
-                    "Value of %s bytes of key %s is malformed"
-                            .formatted(valueLength, SSTableFormat.hex(key, keyOffset, keyLength)));
+                    "Value of %s bytes is malformed".formatted(valueLength));
         }
         key(key, keyOffset, keyLength);
         itemBytes += keyLength + valueLength;

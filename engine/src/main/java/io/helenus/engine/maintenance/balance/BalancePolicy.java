@@ -82,8 +82,8 @@ public final class BalancePolicy {
                 null,
                 load.hotKeys().isEmpty()
                         ? reason
-                        : "%s; the partition with token %s is hot, and moving it would not help (see nodetool toppartitions)"
-                                .formatted(reason, load.hotKeys().getFirst().token()));
+                        : reason
+                                + "; a partition is hot, and moving it would not help (see nodetool hotpartitions)");
     }
 
     private static boolean isOverloaded(RingLoad load, Quantity quantity, ShiftSearch.Load node) {

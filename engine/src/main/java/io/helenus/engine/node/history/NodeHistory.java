@@ -1,7 +1,6 @@
 package io.helenus.engine.node.history;
 
 import io.helenus.engine.cluster.Release;
-import io.helenus.engine.cluster.auth.Authorizer;
 import io.helenus.engine.config.Feature;
 import io.helenus.engine.config.Setting;
 import io.helenus.engine.config.ValueKind;
@@ -69,7 +68,6 @@ public final class NodeHistory implements NodeService {
     private final NodeContext node;
     private final MetricSource metrics;
     private final TopPartitions partitions;
-    private final Authorizer authorizer;
     private final long intervalMillis;
     private final long tickMillis;
     private final long startMillis;
@@ -87,15 +85,10 @@ public final class NodeHistory implements NodeService {
     /// Created on first use, so that reading the file does not delay the node's start.
     private volatile @Nullable HistoryRecorder recorder;
 
-    public NodeHistory(
-            NodeContext node,
-            MetricSource metrics,
-            TopPartitions partitions,
-            Authorizer authorizer) {
+    public NodeHistory(NodeContext node, MetricSource metrics, TopPartitions partitions) {
         this.node = node;
         this.metrics = metrics;
         this.partitions = partitions;
-        this.authorizer = authorizer;
         intervalMillis = node.settings().get(Declarations.INTERVAL).toMillis();
         tickMillis = intervalMillis / Math.ceilDiv(intervalMillis, TICK_MILLIS_MAX);
         startMillis = nowMillis();
@@ -183,7 +176,7 @@ public final class NodeHistory implements NodeService {
                 new ArrayList<>(
                         new HistoryRoutes(peers, control, this::nowMillis, intervalMillis)
                                 .routes());
-        routes.addAll(new PartitionRoutes(node, peers, control, authorizer).routes());
+        routes.addAll(new PartitionRoutes(node, peers, control).routes());
         return routes;
     }
 

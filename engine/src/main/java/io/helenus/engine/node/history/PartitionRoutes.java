@@ -1,9 +1,6 @@
 package io.helenus.engine.node.history;
 
-import io.helenus.engine.cluster.auth.Authorizer;
-import io.helenus.engine.cluster.auth.Principal;
 import io.helenus.engine.node.service.NodeContext;
-import io.helenus.engine.query.access.DataPermissions;
 import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.SchemaNames;
 import io.helenus.engine.schema.TableSchema;
@@ -25,12 +22,9 @@ import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
-import org.jspecify.annotations.Nullable;
 
-/// The routes that name the cluster's hottest and largest partitions. A role that may not read a table's keys gets its
-/// rows without key and token, because a token reveals a key that can be guessed. Any thread.
-record PartitionRoutes(
-        NodeContext node, PeerReports peers, NodeControl control, Authorizer authorizer) {
+/// The routes that name the cluster's hottest and largest partitions. Any thread.
+record PartitionRoutes(NodeContext node, PeerReports peers, NodeControl control) {
     private static final long SCAN_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(12);
     private static final int KEY_LENGTH_MAX = 512;
     private static final int HOT_ROWS = 10;
@@ -112,9 +106,7 @@ record PartitionRoutes(
                     List<Json.Members> rows =
                             merge(reports, "requests_per_second", PartitionRoutes::addRate);
                     return period.putInto(reports.newResponse())
-                            .put(
-                                    "partitions",
-                                    visible(rows, "operation", top, request.principal()));
+                            .put("partitions", first(rows, "operation", top));
                 });
     }
 
@@ -142,7 +134,7 @@ record PartitionRoutes(
                                     "complete",
                                     reports.received().stream()
                                             .allMatch(report -> report.body().bool("complete")))
-                            .put("partitions", visible(rows, "table_id", top, request.principal()));
+                            .put("partitions", first(rows, "table_id", top));
                 });
     }
 
@@ -174,22 +166,15 @@ record PartitionRoutes(
         return merged;
     }
 
-    /// The first `top` rows for each value of a member, as a role may see them.
-    private Json visible(
-            List<Json.Members> rows, String member, long top, @Nullable Principal role) {
+    /// The first `top` rows for each value of a member, without those of dropped tables.
+    private Json first(List<Json.Members> rows, String member, long top) {
         Schema schema = node.schemas().current();
         Map<String, Integer> counts = new HashMap<>();
         List<Json> shown = new ArrayList<>();
         for (Json.Members row : rows) {
             TableSchema table = schema.table(UUID.fromString(row.text("table_id")));
             if (table != null && counts.merge(row.text(member), 1, Integer::sum) <= top) {
-                boolean isHidden =
-                        authorizer.checksPermissions()
-                                && !DataPermissions.mayReadKeys(table, schema, authorizer, role);
-                if (isHidden) {
-                    row.put("partition", new Json.Nothing()).put("token", new Json.Nothing());
-                }
-                shown.add(row.put("hidden", isHidden));
+                shown.add(row);
             }
         }
         return new Json.Items(shown);

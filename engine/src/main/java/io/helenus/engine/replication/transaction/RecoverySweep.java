@@ -276,7 +276,7 @@ final class RecoverySweep {
                 "Cannot decode the transaction state in system.paxos with token(row_key) = {} and cf_id = {}: {}. It is"
                         + " replaced with another replica's copy if one is intact; otherwise requests for this partition"
                         + " fail (see manual/cql/transactions.md)",
-                key.token(),
+                Long.toString(key.token()), // the redacted log keeps numbers
                 key.table(),
                 cause.getMessage());
     }

@@ -14,6 +14,9 @@
 ///
 /// A restricted route, such as those of `/v1/restores`, needs a superuser in addition.
 ///
+/// A response names a partition only in a list item with the members `table` and `partition`, never in free text, so that
+/// [io.helenus.engine.server.admin.PartitionKeyGuard] can hide its key and token.
+///
 /// [io.helenus.engine.node] starts it last, or before a bootstrap, and stops it first. One event loop (`helenus-admin-loop`) reads requests
 /// and writes responses. Operations run on `helenus-admin-…` threads, which exit when idle, and on the executors
 /// that they delegate to. Each connection carries one request.

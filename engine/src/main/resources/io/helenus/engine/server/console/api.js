@@ -65,7 +65,9 @@ import { authorization, refused } from './login.js';
  * @property {string} keyspace
  * @property {string} table
  * @property {string | null} partition
- * @property {string} token
+ * @property {string | null} token
+ * @property {boolean} hidden whether the role may not read the key
+ * @property {number} [alias] identifies a hidden partition within one response
  * @property {number} requests_per_second
  *
  * @typedef {object} SlowQuery

@@ -61,6 +61,6 @@ export const unreachable = (response) =>
     response.warnings?.map((text) => notice('warn', text)),
   );
 
-/** @param {Partition} row */
+/** @param {Pick<Partition, 'hidden' | 'partition' | 'token'>} row */
 export const partitionKey = ({ hidden, partition, token }) =>
   hidden ? badge('plain', 'No permission') : (partition ?? `token ${token}`);

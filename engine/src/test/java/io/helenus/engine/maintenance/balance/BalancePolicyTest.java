@@ -192,7 +192,8 @@ final class BalancePolicyTest {
         }
         assertThat(run(sustained + 1, hotRange(42, 1, 0.3))).as("a single key").isEmpty();
         assertThat(policy.observe(measure(hotRange(42, 1, 0.3))).reason())
-                .contains("the partition with token 42 is hot");
+                .contains("a partition is hot")
+                .doesNotContain("42");
         List<BalancePlan> plans = run(3 * sustained, hotRange(0, width, 0.03));
         assertThat(plans.stream().mapToLong(BalancePlan::bytes).sum())
                 .isBetween(1L, (long) (0.1 * totalBytes()));

@@ -73,7 +73,7 @@ final class HistoryCommands {
         return row.text("keyspace") + "." + row.text("table");
     }
 
-    private static String key(Json.Members row) {
+    static String key(Json.Members row) {
         if (row.bool("hidden")) {
             return "(no permission)";
         }

@@ -300,7 +300,7 @@ final class MetricsCommands {
             }
             for (Json.Members row : rows) {
                 String name = row.text("table");
-                String key = row.text("partition");
+                String key = HistoryCommands.key(row);
                 if (counts) {
                     table.row("  ", name, key, row.text("value"), row.text("error"));
                 } else {

@@ -198,6 +198,7 @@ public final class MetricsRoutes {
                 if (table != null) {
                     rows.add(
                             Json.object()
+                                    .put("table_id", table.id().toString())
                                     .put("table", table.keyspace() + "." + table.name())
                                     .put("partition", KeyText.format(table, each.partition().key()))
                                     .put("value", each.value())

@@ -6,6 +6,7 @@ import io.helenus.engine.server.admin.AdminException;
 import io.helenus.engine.server.admin.AdminRequest;
 import io.helenus.engine.server.admin.AdminRoute;
 import io.helenus.engine.server.admin.KeyText;
+import io.helenus.engine.server.admin.PartitionKeyGuard;
 import io.helenus.engine.server.admin.TableSelection;
 import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.storage.TableStore;
@@ -26,7 +27,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 
 /// Verifies, rewrites and locates SSTables.
-public record SSTableRoutes(TableSelection tables, Compactions compactions) {
+public record SSTableRoutes(
+        TableSelection tables, Compactions compactions, PartitionKeyGuard keys) {
 
     public List<AdminRoute> routes() {
         return List.of(
@@ -47,7 +49,7 @@ public record SSTableRoutes(TableSelection tables, Compactions compactions) {
                         "before_millis"),
                 AdminRoute.get(
                         "/v1/sstables/of-partition",
-                        "The SSTables that hold part of a partition.",
+                        "The SSTables that hold part of a partition. Needs permission to read the table's keys.",
                         this::ofPartition,
                         "keyspace",
                         "table",
@@ -128,6 +130,7 @@ public record SSTableRoutes(TableSelection tables, Compactions compactions) {
 
     private Json ofPartition(AdminRequest request) {
         TableSelection.Stored table = tables.one(request);
+        keys.require(request, table.schema());
         String key = request.requiredText("key");
         ByteWriter prefix =
                 prefix(request.flag("hex") ? hex(key) : KeyText.parse(table.schema(), key));

@@ -41,7 +41,7 @@ public record HotPartitionReport(TopPartitions top, Supplier<Schema> schema)
                         "top"));
     }
 
-    /// The metrics have no keys, because `/metrics` needs no login and the number of series must be bounded.
+    /// The metrics have no keys, because a scraper may not read them and the number of series must be bounded.
     @Override
     public void collect(MetricSnapshot out) {
         MetricFamily hot =

@@ -13,7 +13,7 @@ function hottest(nodes, kind) {
   /** @type {Map<string, api.HotPartition>} */
   const merged = new Map();
   for (const partition of nodes.flatMap(({ reports }) => reports?.hot_partitions?.[kind] ?? [])) {
-    const id = `${partition.keyspace}.${partition.table} ${partition.token}`;
+    const id = `${partition.keyspace}.${partition.table} ${partition.token ?? partition.alias}`;
     const others = merged.get(id)?.requests_per_second ?? 0;
     merged.set(id, { ...partition, requests_per_second: partition.requests_per_second + others });
   }
@@ -28,7 +28,7 @@ function ranking(title, nodes, kind) {
     partitions,
     [
       { title: 'Table', cell: ({ keyspace, table }) => `${keyspace}.${table}` },
-      { title: 'Partition key', style: 'code wide', cell: ({ partition, token }) => partition ?? `token ${token}` },
+      { title: 'Partition key', style: 'code wide', cell: partitionKey },
       { title: 'Per second', style: 'number', cell: (partition) => rate(partition.requests_per_second) },
       { title: '', cell: (partition) => bar(partition.requests_per_second, highest) },
     ],
