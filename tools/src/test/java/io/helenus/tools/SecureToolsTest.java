@@ -26,6 +26,7 @@ import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -178,6 +179,22 @@ class SecureToolsTest {
         execute("REVOKE EXECUTE ON ALL MBEANS FROM operator");
         nodetool(line, "operator", "flush").failsWith(1, "operator has no EXECUTE permission");
         assertThat(nodetool(line, "monitor", "statusbinary").text().strip()).isEqualTo("running");
+    }
+
+    @Test
+    void aMonitoringRoleSeesNoPartitionKeys() {
+        String login = "-u monitor -pw -secret:ü ";
+        CompletableFuture<Outcome> sample =
+                CompletableFuture.supplyAsync(
+                        () -> nodetool(login + "toppartitions ks t 1000 -a READS"));
+        while (!sample.isDone()) {
+            execute("SELECT * FROM ks.t WHERE k = 987654321");
+        }
+        assertThat(sample.join().text())
+                .containsPattern("ks.t +\\(no permission\\) +[0-9]+")
+                .doesNotContain("987654321");
+        nodetool(login + "getsstables ks t 1")
+                .failsWith(1, "monitor may not read the partition keys of ks.t");
     }
 
     @Test
