@@ -49,12 +49,13 @@ refused() { # what is tried, text of the refusal, command
 
 files_of_node() { find "$work/2" -printf '%p %s %m %T@\n' | sort; }
 
-upgrade_is_refused() { # text of the refusal, variables
+upgrade_is_refused() { # text of the refusal
   local before
   before=$(files_of_node)
-  refused 'An upgrade without the setting' "$1" \
-    env "${@:2}" "$helenus" server --data "$work/2" --address "${nodes[2]}" --seeds "${nodes[2]}" --dc dc1
-  [ "$before" = "$(files_of_node)" ] || fail 'A node that refused to start has changed its directory'
+  launch_node 2 --address "${nodes[2]}" --seeds "${nodes[2]}" --dc dc1
+  await_output 2 "$1"
+  ! wait "${node_pids[2]}" || fail 'A node that refuses to start has exited with 0'
+  [ "$before" = "$(files_of_node)" ] || fail 'A node that refuses to start has changed its directory'
 }
 
 for i in 0 1 2; do
@@ -65,7 +66,7 @@ for i in 0 1 2; do
 done
 stop_node 2
 upgrade_is_refused HELENUS_SUPERUSER_PASSWORD
-upgrade_is_refused HELENUS_CLUSTER_SECRET "HELENUS_SUPERUSER_PASSWORD=$PASSWORD"
+HELENUS_SUPERUSER_PASSWORD=$PASSWORD upgrade_is_refused HELENUS_CLUSTER_SECRET
 launch 2 "$OLD_CHECKOUT"
 await_ready 2
 

@@ -48,7 +48,7 @@ public final class NodeReference {
                             "disk|writes|storage|memtable|flush|sstable|commitlog|compaction|block|expired"),
                     new Topic(
                             "Cluster",
-                            "peer|replica|cluster|metadata|internode|automation|group|stop|standby|balanced|balancing"),
+                            "peer|replica|cluster|metadata|internode|automation|group|stop|standby|balanced|balancing|dropped_roles"),
                     new Topic(
                             "Hints, streaming and repair",
                             "hints|stream|pacing|repair|auto_repair"),
