@@ -125,9 +125,10 @@ public final class Settings extends SettingAccessors {
         public Builder variables(Map<String, String> variables) {
             for (Setting<?> setting : AuthenticationSettings.withVariables()) {
                 String variable = "HELENUS_" + setting.name().toUpperCase(Locale.ROOT);
-                if (!variables.getOrDefault(variable, "").isEmpty()) {
+                String text = variables.getOrDefault(variable, "");
+                if (!text.isEmpty()) {
                     Object earlier = values.isGiven(setting) ? values.get(setting) : null;
-                    set(setting.name(), variables.get(variable), "variable " + variable);
+                    set(setting.name(), text, "variable " + variable);
                     if (earlier != null && !earlier.equals(values.get(setting))) {
                         problems.add(
                                 "%s and the variable %s differ; remove one"

@@ -129,7 +129,7 @@ final class SeedDiscovery {
                     if (mayFoundWithout(late.silent(), seeds)) {
                         return null;
                     }
-                    giveUpIfLate(seeds, describe(late) + ". " + ADVICE);
+                    giveUpIfLate(seeds, describe(late) + (late.silent().stream().anyMatch(this::hasFailedTls) ? "" : ". " + ADVICE));
                 }
                 case DiscoveryOutcome.Conflict conflict -> onConflict(conflict);
                 case DiscoveryOutcome.Refused refused -> onRefused(refused);
@@ -200,6 +200,12 @@ final class SeedDiscovery {
     private boolean isNotRunning(Endpoint seed) {
         String failure = environment.lastFailure().apply(seed);
         return failure != null && NOT_RUNNING.matcher(failure).find();
+    }
+
+    /// Such a seed is running, and following the advice would found a second cluster.
+    private boolean hasFailedTls(Endpoint seed) {
+        String failure = environment.lastFailure().apply(seed);
+        return failure != null && failure.contains("TLS");
     }
 
     /// A node that has vanished counts as up until the failure detector convicts it, so a conflict with

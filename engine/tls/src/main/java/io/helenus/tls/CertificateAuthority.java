@@ -1,5 +1,15 @@
 package io.helenus.tls;
 
+import org.bouncycastle.crypto.util.PrivateKeyFactory;
+import org.bouncycastle.crypto.digests.SHA256Digest;
+import org.bouncycastle.crypto.signers.HMacDSAKCalculator;
+import org.bouncycastle.crypto.signers.ECDSASigner;
+import org.bouncycastle.crypto.signers.DSADigestSigner;
+import org.bouncycastle.crypto.Signer;
+import org.bouncycastle.asn1.nist.NISTObjectIdentifiers;
+import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
+import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
+import org.bouncycastle.operator.bc.BcECContentSignerBuilder;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.InetAddress;
@@ -151,17 +161,39 @@ public final class CertificateAuthority {
     private static CertificateAuthority selfSigned(
             KeyPair keys, Validity validity, SecureRandom random)
             throws IOException, GeneralSecurityException {
-        byte[] digest = MessageDigest.getInstance("SHA-256").digest(keys.getPublic().getEncoded());
-        X500Principal name = name("Helenus CA " + HexFormat.of().formatHex(digest, 0, 4));
+        X500Principal name = name("Helenus CA " + HexFormat.of().formatHex(digest(keys), 0, 4));
         X509v3CertificateBuilder builder =
-                builder(name, name, keys, validity, random)
+                builder(name, name, keys, validity)
                         .addExtension(Extension.basicConstraints, true, new BasicConstraints(0))
                         .addExtension(
                                 Extension.keyUsage,
                                 true,
                                 new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign));
         return new CertificateAuthority(
-                keys.getPrivate(), sign(builder, keys.getPrivate()), random);
+                keys.getPrivate(), sign(builder, deterministicSigner(keys.getPrivate())), random);
+    }
+
+    /// Signs as RFC 6979 does, so that all nodes with one secret have the same `ca.pem`, byte for byte.
+    private static ContentSigner deterministicSigner(PrivateKey key) throws IOException, GeneralSecurityException {
+        var builder =
+                new BcECContentSignerBuilder(
+                        new AlgorithmIdentifier(X9ObjectIdentifiers.ecdsa_with_SHA256),
+                        new AlgorithmIdentifier(NISTObjectIdentifiers.id_sha256)) {
+                    @Override
+                    protected Signer createSigner(AlgorithmIdentifier signature, AlgorithmIdentifier digest) {
+                        return new DSADigestSigner(
+                                new ECDSASigner(new HMacDSAKCalculator(new SHA256Digest())), new SHA256Digest());
+                    }
+                };
+        try {
+            return builder.build(PrivateKeyFactory.createKey(key.getEncoded()));
+        } catch (OperatorCreationException e) {
+            throw new GeneralSecurityException(e.getMessage(), e);
+        }
+    }
+
+    private static byte[] digest(KeyPair keys) throws GeneralSecurityException {
+        return MessageDigest.getInstance("SHA-256").digest(keys.getPublic().getEncoded());
     }
 
     public static CertificateAuthority read(Path key, Path certificate, SecureRandom random)
@@ -220,8 +252,7 @@ public final class CertificateAuthority {
                                 certificate.getSubjectX500Principal(),
                                 name(subject),
                                 keys,
-                                validity,
-                                random)
+                                validity)
                         .addExtension(Extension.basicConstraints, true, new BasicConstraints(false))
                         .addExtension(
                                 Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature))
@@ -236,7 +267,7 @@ public final class CertificateAuthority {
                                 false,
                                 new JcaX509ExtensionUtils()
                                         .createAuthorityKeyIdentifier(certificate.getPublicKey()));
-        return Issued.of(keys.getPrivate(), sign(builder, key));
+        return Issued.of(keys.getPrivate(), sign(builder, signer(key)));
     }
 
     /// A CRL in PEM, which is due for an update when the authority expires.
@@ -283,16 +314,16 @@ public final class CertificateAuthority {
         }
     }
 
+    /// No key gets two certificates, so its digest is a unique serial number.
     private static X509v3CertificateBuilder builder(
             X500Principal issuer,
             X500Principal subject,
             KeyPair keys,
-            Validity validity,
-            SecureRandom random)
+            Validity validity)
             throws IOException, GeneralSecurityException {
         return new JcaX509v3CertificateBuilder(
                         issuer,
-                        new BigInteger(SERIAL_BITS, random).setBit(SERIAL_BITS),
+                        new BigInteger(1, digest(keys), 0, SERIAL_BITS / Byte.SIZE).setBit(SERIAL_BITS),
                         Date.from(validity.from()),
                         Date.from(validity.until()),
                         subject,
@@ -303,9 +334,9 @@ public final class CertificateAuthority {
                         new JcaX509ExtensionUtils().createSubjectKeyIdentifier(keys.getPublic()));
     }
 
-    private static X509Certificate sign(X509v3CertificateBuilder builder, PrivateKey signer)
+    private static X509Certificate sign(X509v3CertificateBuilder builder, ContentSigner signer)
             throws GeneralSecurityException {
-        return new JcaX509CertificateConverter().getCertificate(builder.build(signer(signer)));
+        return new JcaX509CertificateConverter().getCertificate(builder.build(signer));
     }
 
     private static ContentSigner signer(PrivateKey key) throws GeneralSecurityException {

@@ -38,6 +38,14 @@ class CertificateAuthorityTest {
     }
 
     @Test
+    void allNodesWriteTheSameCertificate() throws Exception {
+        X509Certificate derived = authority(SECRET);
+
+        assertThat(derived.getEncoded()).isEqualTo(authority(SECRET).getEncoded());
+        derived.verify(derived.getPublicKey());
+    }
+
+    @Test
     void onlyTheSameSecretVerifiesANodesCertificate() throws Exception {
         X509Certificate node =
                 parse(

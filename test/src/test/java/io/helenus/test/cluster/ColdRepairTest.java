@@ -160,10 +160,14 @@ final class ColdRepairTest {
         for (int sensor = 0; sensor < SENSORS; sensor++) {
             cql(0, "UPDATE ks.t SET v = 2 WHERE sensor = ? AND at = 0", sensor);
         }
+        // Either replica may have acknowledged the last write.
+        for (int node : List.of(0, 1)) {
+            Waiting.until(
+                    "both replicas have the cells",
+                    () -> rows(node).stream().allMatch(row -> row.contains("\"v\": 2")) ? null : "node %s has not".formatted(node));
+        }
         List<String> expected = rows(0);
-        Waiting.until(
-                "both replicas have the cells",
-                () -> rows(1).equals(expected) ? null : "node 1 has not");
+        assertThat(rows(1)).hasSize(SENSORS).isEqualTo(expected);
         moveCold(0);
 
         for (int round = 1; round <= 2; round++) {

@@ -52,24 +52,20 @@ final class ClusterSecret {
                 settings.dataDirectory()
                         .resolve(NodeOptions.METADATA_DIRECTORY)
                         .resolve(MetadataLog.NAME);
-        String remedy;
-        if (Files.exists(log)) {
-            remedy =
-                    "A single node takes any new one, as from `openssl rand -hex 32`. If other nodes run"
-                            + " without a secret, set allow_unauthenticated_access: true, and close the"
-                            + " cluster node by node";
-        } else if (!settings.seeds().stream().allMatch(seed -> isSelf(seed, settings))) {
-            remedy =
-                    "A new cluster takes any, as from `openssl rand -hex 32`. A first node that was given"
-                            + " none has it in the file %s of its data directory"
-                                    .formatted(CLUSTER_FILE);
-        } else {
+        boolean isNew = !Files.exists(log);
+        if (isNew && settings.seeds().stream().allMatch(seed -> isSelf(seed, settings))) {
             return Optional.empty();
         }
+        String otherwise =
+                isNew
+                        ? "A new cluster takes any, as from `openssl rand -hex 32`"
+                        : "A single node takes any, as from `openssl rand -hex 32`. Only if the cluster has never"
+                                + " had a secret, set allow_unauthenticated_access: true, and close it node by node";
         return Optional.of(
-                "nodes prove that they belong to the cluster with a secret, and this one has none. Give all nodes"
-                        + " the same HELENUS_CLUSTER_SECRET or cluster_secret. %s. See manual/operate/secure.md"
-                                .formatted(remedy));
+                ("nodes prove that they belong to the cluster with a secret, and this one has none. Give all nodes"
+                                + " the same HELENUS_CLUSTER_SECRET or cluster_secret, at every start. A first node that was"
+                                + " given none has it in the file %s of its data directory. %s. See manual/operate/secure.md")
+                        .formatted(CLUSTER_FILE, otherwise));
     }
 
     private static boolean isForNodes(Settings settings) {
@@ -132,7 +128,7 @@ final class ClusterSecret {
         if (unwritten.endsWith(CLUSTER_FILE)) {
             // No static logger: the refusal runs before the server has configured its log.
             LoggerFactory.getLogger(ClusterSecret.class)
-                    .info(
+                    .warn(
                             "Generated the cluster's secret in {}; further nodes need it as HELENUS_CLUSTER_SECRET",
                             unwritten);
         }

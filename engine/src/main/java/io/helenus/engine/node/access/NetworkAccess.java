@@ -11,7 +11,7 @@ import java.util.List;
 /// Decides whether a node may listen where its settings say. It writes nothing, and blocks on files and DNS.
 public final class NetworkAccess {
     private static final String KEEP_OPEN =
-            "To keep it open on a trusted network, or to close a running cluster node by node, set"
+            "To serve anybody on a trusted network, or to close an open cluster node by node, set"
                     + " allow_unauthenticated_access: true, or for a server HELENUS_ALLOW_UNAUTHENTICATED_ACCESS=true."
                     + " See manual/operate/secure.md";
 
@@ -39,7 +39,8 @@ public final class NetworkAccess {
                             !settings.network().passwordVariableSuffices()
                                     ? "Set authenticator: PasswordAuthenticator, and the superuser's"
                                             + " password in HELENUS_SUPERUSER_PASSWORD"
-                                    : "Set the superuser's password in HELENUS_SUPERUSER_PASSWORD"));
+                                    : "Set the superuser's password in HELENUS_SUPERUSER_PASSWORD, or, if the"
+                                            + " cluster has its roles already, authenticator: PasswordAuthenticator"));
             return;
         }
         if (authentication.transitional()) {

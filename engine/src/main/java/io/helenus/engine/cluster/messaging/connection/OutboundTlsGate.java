@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 final class OutboundTlsGate extends ChannelInboundHandlerAdapter {
     private static final Logger LOG = LoggerFactory.getLogger(OutboundTlsGate.class);
     private static final String SAME_CREDENTIALS =
-            " (compare the two nodes' cluster_secret and server_encryption_options)";
+            " (compare the two nodes' HELENUS_CLUSTER_SECRET or cluster_secret, and server_encryption_options)";
 
     private final Endpoint to;
     private final PeerVerifier verifier;

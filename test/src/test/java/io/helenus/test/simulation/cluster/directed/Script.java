@@ -392,6 +392,13 @@ public final class Script {
         return bodyOf(scenario.admin.get(node, path));
     }
 
+    /// The notices of `nodetool status`, but for the one that every simulated cluster has.
+    public List<String> notices(SimulatedNode node) {
+        return get(node, "/v1/status").texts("notices").stream()
+                .filter(line -> !line.startsWith("Nodes with allow_unauthenticated_access"))
+                .toList();
+    }
+
     public Json.Members post(SimulatedNode node, String path, Json.Members parameters) {
         return bodyOf(scenario.admin.post(node, path, parameters));
     }

@@ -61,12 +61,8 @@ final class LostWritesTest {
         script.await("the start", 60, node::isServing);
     }
 
-    private static List<String> notices(Script script, SimulatedNode node) {
-        return script.get(node, "/v1/status").texts("notices");
-    }
-
     private static boolean isCatchingUp(Script script, SimulatedNode node) {
-        return notices(script, node).stream()
+        return script.notices(node).stream()
                 .anyMatch(line -> line.contains("catching up after the loss of unsynced writes"));
     }
 
@@ -175,7 +171,7 @@ final class LostWritesTest {
             assertRows(script, script.node(0), QUORUM);
             assertRows(script, script.node(0), ALL);
             assertThat(isCatchingUp(script, script.node(0))).isTrue();
-            assertThat(notices(script, script.node(1)))
+            assertThat(script.notices(script.node(1)))
                     .anyMatch(line -> line.contains("may lack acknowledged writes"));
         }
     }
@@ -214,7 +210,7 @@ final class LostWritesTest {
         assertThat(script.value(node, QUORUM, CLAIM, ROWS)).isEqualTo(true);
         script.execute(node, QUORUM, "DELETE FROM kv WHERE k = ? IF EXISTS", ROWS);
         script.sleep(10 * SECOND);
-        assertThat(notices(script, node)).anyMatch(line -> line.contains("is down"));
+        assertThat(script.notices(node)).anyMatch(line -> line.contains("is down"));
 
         assertRowsAlone(script, node);
         script.startAll();
@@ -269,7 +265,7 @@ final class LostWritesTest {
     @Test
     void statusShowsWhatIsNotDurable(Script script) {
         script.start(3);
-        assertThat(notices(script, script.node(0))).isEmpty();
+        assertThat(script.notices(script.node(0))).isEmpty();
 
         SimulatedNode node = script.node(1);
         node.settings.put("commitlog_sync", "periodic");
@@ -277,7 +273,7 @@ final class LostWritesTest {
         script.startAll();
         script.define(NOT_DURABLE);
         for (SimulatedNode each : script.nodes()) {
-            assertThat(notices(script, each))
+            assertThat(script.notices(each))
                     .containsExactly(
                             "Nodes with commitlog_sync: periodic, where a power loss can lose acknowledged writes: "
                                     + node.address(),
@@ -288,6 +284,6 @@ final class LostWritesTest {
         node.shutDown();
         script.startAll();
         script.define("ALTER KEYSPACE ks WITH durable_writes = true");
-        assertThat(notices(script, script.node(0))).isEmpty();
+        assertThat(script.notices(script.node(0))).isEmpty();
     }
 }

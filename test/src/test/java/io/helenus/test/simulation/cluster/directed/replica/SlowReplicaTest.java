@@ -128,7 +128,7 @@ final class SlowReplicaTest {
     }
 
     private List<String> notices(SimulatedNode node) {
-        return script.get(node, "/v1/status").texts("notices");
+        return script.notices(node);
     }
 
     /// Each read is of a row that the slow replica lacks, so it would have to repair that replica.

@@ -189,7 +189,7 @@ final class LargeClusterTest {
 
     private static String notices(Script script) {
         return script.nodes().stream()
-                .flatMap(node -> script.get(node, "/v1/status").texts("notices").stream())
+                .flatMap(node -> script.notices(node).stream())
                 .distinct()
                 .collect(Collectors.joining("\n"));
     }

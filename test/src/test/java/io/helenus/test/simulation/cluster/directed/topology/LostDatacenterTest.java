@@ -39,12 +39,8 @@ final class LostDatacenterTest {
         return script.nodes().stream().filter(node -> node.datacenter.equals(datacenter)).toList();
     }
 
-    private static List<String> notices(Script script, SimulatedNode node) {
-        return script.get(node, "/v1/status").texts("notices");
-    }
-
     private static void awaitNotice(Script script, SimulatedNode node, String text) {
-        script.await(text, 60, () -> notices(script, node).toString().contains(text));
+        script.await(text, 60, () -> script.notices(node).toString().contains(text));
     }
 
     private static void awaitWaiting(Script script, SimulatedNode via, int nodes) {
@@ -52,7 +48,7 @@ final class LostDatacenterTest {
                 nodes + " nodes wait for the failback",
                 60,
                 () ->
-                        notices(script, via).stream()
+                        script.notices(via).stream()
                                         .filter(line -> line.contains("waits for the failback"))
                                         .count()
                                 == nodes);
@@ -125,7 +121,7 @@ final class LostDatacenterTest {
     @Test
     void statusWarnsUntilThereIsAThirdDatacenter(Script script) {
         script.start(Map.of("dc1", 1, "dc2", 1), ITEMS);
-        assertThat(notices(script, script.node(0)))
+        assertThat(script.notices(script.node(0)))
                 .satisfiesExactly(
                         line ->
                                 assertThat(line)
@@ -147,7 +143,7 @@ final class LostDatacenterTest {
                 "ALTER KEYSPACE ks"
                         + SimulatedCluster.replicationClause(Map.of("dc1", 1, "dc2", 1, "dc3", 1)));
         script.topology.awaitMovement();
-        assertThat(notices(script, script.node(0))).isEmpty();
+        assertThat(script.notices(script.node(0))).isEmpty();
     }
 
     @Test
@@ -249,7 +245,7 @@ final class LostDatacenterTest {
             }
             script.sleep(40 * SECOND);
             assertThat(lost).noneMatch(SimulatedNode::isServing);
-            assertThat(notices(script, first).toString()).contains("has not finished");
+            assertThat(script.notices(first).toString()).contains("has not finished");
             assertThat(script.get(first, "/v1/status").texts("lost")).isEmpty();
             script.execute(first, LOCAL_QUORUM, Script.INSERT, 2, 2);
         }
@@ -388,7 +384,7 @@ final class LostDatacenterTest {
         script.post(script.node(0), "/v1/failback?datacenter=dc2&abandon=true");
 
         assertThat(script.cluster.ringSizes()).isEqualTo(Map.of("dc1", 2));
-        assertThat(notices(script, script.node(1))).isEmpty();
+        assertThat(script.notices(script.node(1))).isEmpty();
         assertThat(script.value(script.node(1), ALL, "SELECT count(*) FROM kv")).isEqualTo(10L);
     }
 }

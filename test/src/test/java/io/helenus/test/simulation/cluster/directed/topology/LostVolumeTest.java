@@ -50,16 +50,12 @@ final class LostVolumeTest {
         assertThat(IntStream.range(0, ROWS)).allMatch(k -> script.finds(successor, ONE, k));
     }
 
-    private static List<String> notices(Script script, SimulatedNode node) {
-        return script.get(node, "/v1/status").texts("notices");
-    }
-
     @Test
     void aNodeReplacesItsPredecessorOnlyOnceThatIsDown(Script script) {
         SimulatedNode lost = start(script, 3);
         SimulatedNode successor = startEmpty(script, lost, "db-2", false);
         script.sleep(25 * SECOND);
-        assertThat(notices(script, successor))
+        assertThat(script.notices(successor))
                 .anyMatch(line -> line.contains("same node_name, and is up"));
         script.cluster.forget(lost);
         assertReplaced(script, lost, successor);
@@ -167,7 +163,7 @@ final class LostVolumeTest {
         script.cluster.forget(lost);
         SimulatedNode successor = startEmpty(script, lost, "db-2", false);
         script.sleep(30 * SECOND);
-        assertThat(notices(script, successor))
+        assertThat(script.notices(successor))
                 .anyMatch(line -> line.contains("only replica of a part of keyspace rf1"));
         script.define("DROP KEYSPACE rf1");
         assertReplaced(script, lost, successor);

@@ -35,7 +35,7 @@ final class StalledOperationsTest {
     }
 
     private static String notices(Script script, SimulatedNode node) {
-        return script.get(node, "/v1/status").texts("notices").toString();
+        return script.notices(node).toString();
     }
 
     /// Returns the fault that stalls it.

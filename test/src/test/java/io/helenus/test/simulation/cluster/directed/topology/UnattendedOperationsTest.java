@@ -36,7 +36,7 @@ final class UnattendedOperationsTest {
     }
 
     private static String notices(Script script, SimulatedNode node) {
-        return String.join("\n", script.get(node, "/v1/status").texts("notices"));
+        return String.join("\n", script.notices(node));
     }
 
     @Test
