@@ -238,16 +238,9 @@ public final class Node implements AutoCloseable {
         services.add(JOBS, new NodeDiagnostics(node, metrics.registry()));
         StandbyNodes standby = automation.standby();
         var safety = services.add(JOBS, new SafetyNotices(node, isOpen));
-        List<LocalState> states = List.of(standby, safety.open, safety.periodic);
+        List<LocalState> states = List.of(standby, safety);
         List<GossipListener> listeners =
-                List.of(
-                        replicas,
-                        rollback,
-                        hints,
-                        node.disks(),
-                        standby,
-                        safety.open,
-                        safety.periodic);
+                List.of(replicas, rollback, hints, node.disks(), standby, safety);
         peers.wire(node, local, views.status(), repair.service(), states, listeners, pacer, fence);
         services.add(JOBS, new NodeSettings(node, peers.transfers()));
         upkeep.finishBatches(node.coordinator(), transactions());

@@ -283,9 +283,9 @@ final class CassandraLoadTest {
                                         "sstableloader",
                                         "-tb",
                                         "missing",
-                                        "-f",
-                                        "cassandra.yaml")))
-                .contains("no effect in Helenus: -f", "there is no table loader.missing");
+                                        "-cph",
+                                        "4")))
+                .contains("no effect in Helenus: -cph", "there is no table loader.missing");
     }
 
     @Test

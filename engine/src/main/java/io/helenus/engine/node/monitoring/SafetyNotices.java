@@ -1,5 +1,11 @@
 package io.helenus.engine.node.monitoring;
 
+import java.util.function.BiConsumer;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.Set;
+import io.helenus.gossip.Endpoint;
+import io.helenus.engine.cluster.gossip.LocalState;
+import io.helenus.engine.cluster.gossip.GossipListener;
 import io.helenus.commitlog.SyncMode;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.lineage.UnsyncedWrites;
@@ -12,16 +18,66 @@ import java.util.List;
 
 /// Shows in `nodetool status` the nodes that serve strangers, and the nodes and keyspaces that acknowledge writes before
 /// they are on disk. Any thread.
-public final class SafetyNotices implements NodeService {
+public final class SafetyNotices implements NodeService, GossipListener, LocalState {
     private final NodeContext node;
-    public final GossipedFlag open;
-    public final GossipedFlag periodic;
+    private final Flag open;
+    private final Flag periodic;
+    private final List<Flag> flags;
+
+    /// A gossiped fact that is fixed for the life of a node's process.
+    ///
+    /// @param peers that have it; never iterated
+    private record Flag(StateKey key, String value, boolean isSetHere, Set<Endpoint> peers) {
+        Flag(StateKey key, String value, boolean isSetHere) {
+            this(key, value, isSetHere, ConcurrentHashMap.newKeySet());
+        }
+    }
 
     public SafetyNotices(NodeContext node, boolean isOpen) {
         this.node = node;
-        open = new GossipedFlag(node, StateKey.ACCESS, "open", isOpen);
+        open = new Flag(StateKey.ACCESS, "open", isOpen);
         boolean isPeriodic = node.settings().get(Setting.COMMITLOG_SYNC) == SyncMode.PERIODIC;
-        periodic = new GossipedFlag(node, StateKey.COMMITLOG_SYNC, "periodic", isPeriodic);
+        periodic = new Flag(StateKey.COMMITLOG_SYNC, "periodic", isPeriodic);
+        flags = List.of(open, periodic);
+    }
+
+    @Override
+    public void tell(BiConsumer<StateKey, String> out) {
+        for (Flag flag : flags) {
+            if (flag.isSetHere()) {
+                out.accept(flag.key(), flag.value());
+            }
+        }
+    }
+
+    @Override
+    public void changed(Endpoint endpoint, int key, String value) {
+        for (Flag flag : flags) {
+            if (key == flag.key().number() && value.equals(flag.value())) {
+                flag.peers().add(endpoint);
+            }
+        }
+    }
+
+    @Override
+    public void discovered(Endpoint endpoint, long generation) {
+        flags.forEach(flag -> flag.peers().remove(endpoint));
+    }
+
+    @Override
+    public void restarted(Endpoint endpoint, long generation) {
+        discovered(endpoint, generation);
+    }
+
+    private List<String> addressesWith(Flag flag, ClusterState state) {
+        return state.nodes().values().stream()
+                .filter(each ->
+                        each.hostId().equals(node.cluster().hostId())
+                                ? flag.isSetHere()
+                                : flag.peers().contains(each.endpoint()))
+                .map(each -> each.endpoint().address().getHostAddress())
+                .sorted()
+                .toList();
     }
 
     @Override
@@ -30,8 +86,8 @@ public final class SafetyNotices implements NodeService {
         if (state == null) {
             return List.of();
         }
-        List<String> openNodes = open.members(state);
-        List<String> nodes = periodic.members(state);
+        List<String> openNodes = addressesWith(open, state);
+        List<String> nodes = addressesWith(periodic, state);
         List<String> keyspaces = UnsyncedWrites.withoutCommitLog(state.schema());
         List<String> lines = new ArrayList<>();
         if (!openNodes.isEmpty()) {
