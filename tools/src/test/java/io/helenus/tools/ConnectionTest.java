@@ -242,4 +242,43 @@ class ConnectionTest {
                     .isZero();
         }
     }
+
+    @Test
+    void bothPortsAreFoundIfOnlyTheAdminPortIsOnLoopback(@TempDir Path data, @TempDir Path store)
+            throws IOException {
+        String host = NETWORK + "7";
+        int admin = Reserved.port();
+        try (Helenus _ =
+                Helenus.embedded()
+                        .dataDirectory(data)
+                        .nativeAddress(new InetSocketAddress(host, 9042))
+                        .set("start_admin", "true")
+                        .set("start_metrics", "false")
+                        .set("admin_address", "127.0.0.1")
+                        .set("admin_port", String.valueOf(admin))
+                        .set("backup_location", store.toUri().toString())
+                        .start()) {
+            String schema =
+                    "CREATE KEYSPACE shop WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 1};"
+                            + "CREATE TABLE shop.items (id int PRIMARY KEY); INSERT INTO shop.items (id) VALUES (4711)";
+            succeeds("shell", host, "-e", schema);
+            succeeds("node", "-h", host, "version");
+            succeeds("backup", "create", "--name", "one", "--host", host);
+            for (String node : List.of("--host=" + host, "--port=" + admin)) {
+                succeeds("shell", host, "-e", "DROP KEYSPACE shop");
+                succeeds("backup", "restore", "--name", "one", "--keyspace", "shop", node);
+                Path rows = Files.createTempDirectory(directory, "rows").resolve("items.csv");
+                succeeds("shell", host, "-e", "COPY shop.items TO '" + rows + "'");
+                assertThat(rows).content().contains("4711");
+            }
+            assertThat(console.run("node", "-h", NETWORK + "8", "--port=" + admin, "version"))
+                    .isEqualTo(1);
+            assertThat(console.err()).contains("Failed to connect to '" + NETWORK + "8:");
+        }
+    }
+
+    private void succeeds(String... arguments) {
+        int code = console.run(arguments);
+        assertThat(code).as(console.err()).isZero();
+    }
 }

@@ -54,8 +54,8 @@ abstract class BackupAction implements Callable<Integer> {
     }
 
     /// @param port of an option, or null
-    final InetSocketAddress cqlAddress(@Nullable Integer port) {
-        return connection.cqlAddress(spec.commandLine(), port);
+    final InetSocketAddress cqlAddress(@Nullable Integer port, AdminClient admin) {
+        return connection.cqlAddress(spec.commandLine(), port, admin);
     }
 
     final void requireNoConnectionOption(String otherOption) {
@@ -69,6 +69,11 @@ abstract class BackupAction implements Callable<Integer> {
 
     final AdminClient admin(ClientSecurity security) {
         return connection.client(spec.commandLine(), security);
+    }
+
+    /// @param cqlPort of an option, or null
+    final AdminClient admin(ClientSecurity security, @Nullable Integer cqlPort) {
+        return connection.client(spec.commandLine(), security, cqlPort);
     }
 
     final ParameterException usage(String message) {

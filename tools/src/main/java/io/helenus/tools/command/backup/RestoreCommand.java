@@ -102,10 +102,10 @@ final class RestoreCommand extends BackupAction {
     @Override
     public Integer call() throws IOException, AdminFailure, InterruptedException {
         requireValidOptions();
-        InetSocketAddress address = cqlAddress(nativePort);
         RestoreOptions options = options();
         ClientSecurity security = security();
-        AdminClient admin = admin(security);
+        AdminClient admin = admin(security, nativePort);
+        InetSocketAddress address = cqlAddress(nativePort, admin);
         String name = source.name();
         StoreLocation from = source.location();
         try (CqlContact contact = CqlContact.connect(address, security)) {

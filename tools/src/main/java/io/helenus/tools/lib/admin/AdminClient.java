@@ -33,6 +33,8 @@ public final class AdminClient {
     private static final int STATUS_UNAUTHENTICATED = 401;
     private static final int STATUS_NO_PATH = 404;
     private static final String HEAD_END = "\r\n\r\n";
+    private static final String REMOTE_HINT =
+            " The admin port listens on loopback by default: run the command on that host, or set the node's admin_address.";
 
     private final String host;
     private final int port;
@@ -89,29 +91,40 @@ public final class AdminClient {
     /// address, so the node has to confirm its CQL address before it receives a login.
     AdminClient throughLoopbackIfNeeded(InetSocketAddress cql) {
         InetAddress loopback = InetAddress.getLoopbackAddress();
+        if (cql.getAddress().equals(loopback) || !isLocal(cql.getAddress()) || isListening()) {
+            return this;
+        }
+        AdminClient routed = new AdminClient(host, port, answerMillis, security, loopback, hint);
+        return cql.equals(routed.localCqlAddress(cql.getAddress())) ? routed : this;
+    }
+
+    /// Asks the node for its CQL address, without a login. The response is not authenticated, so only an address of this
+    /// machine counts.
+    ///
+    /// @param wildcard stands for the address of a node that listens on all
+    /// @return null if the node is down or reports none, or if the address is another machine's, as through a tunnel
+    @Nullable InetSocketAddress localCqlAddress(InetAddress wildcard) {
+        ClientSecurity anonymous = new ClientSecurity(null, null, security.tls());
         try {
-            boolean isLocal =
-                    cql.getAddress().isLoopbackAddress()
-                            || NetworkInterface.getByInetAddress(cql.getAddress()) != null;
-            if (!isLocal || cql.getAddress().equals(loopback) || isListening()) {
-                return this;
-            }
             Json.Members node =
-                    new AdminClient(
-                                    host,
-                                    port,
-                                    CONNECT_MILLIS,
-                                    new ClientSecurity(null, null, security.tls()),
-                                    loopback,
-                                    "")
+                    new AdminClient(host, port, CONNECT_MILLIS, anonymous, route, "")
                             .ask("OPTIONS", "/v1/info", "");
             InetAddress bound = InetAddress.ofLiteral(node.text("cql_address"));
-            return (bound.isAnyLocalAddress() || bound.equals(cql.getAddress()))
-                            && node.whole("cql_port") == cql.getPort()
-                    ? new AdminClient(host, port, answerMillis, security, loopback, hint)
-                    : this;
-        } catch (AdminFailure | SocketException | IllegalArgumentException _) {
-            return this; // the request reports that the port is closed
+            InetAddress address = bound.isAnyLocalAddress() ? wildcard : bound;
+            return isLocal(address)
+                    ? new InetSocketAddress(address, (int) node.whole("cql_port"))
+                    : null;
+        } catch (AdminFailure | IllegalArgumentException _) {
+            return null; // the next request reports that the port is closed
+        }
+    }
+
+    private static boolean isLocal(InetAddress address) {
+        try {
+            return address.isLoopbackAddress()
+                    || NetworkInterface.getByInetAddress(address) != null;
+        } catch (SocketException _) {
+            return false;
         }
     }
 
@@ -253,20 +266,24 @@ public final class AdminClient {
     }
 
     private InetAddress connect(Socket socket) throws AdminFailure {
+        InetAddress address;
         try {
-            InetAddress address = route == null ? InetAddress.getByName(host) : route;
-            socket.connect(new InetSocketAddress(address, port), CONNECT_MILLIS);
-            return address;
+            address = route == null ? InetAddress.getByName(host) : route;
         } catch (UnknownHostException e) {
             throw new AdminFailure("There is no host '%s'".formatted(host));
+        }
+        try {
+            socket.connect(new InetSocketAddress(address, port), CONNECT_MILLIS);
+            return address;
         } catch (IOException e) {
             throw new AdminFailure(
-                    "Failed to connect to '%s:%s' - %s: '%s'.%s"
+                    "Failed to connect to '%s:%s' - %s: '%s'.%s%s"
                             .formatted(
                                     host,
                                     port,
                                     e.getClass().getSimpleName(),
                                     e.getMessage(),
+                                    isLocal(address) ? "" : REMOTE_HINT,
                                     hint));
         }
     }

@@ -87,10 +87,24 @@ public final class ConnectionOptions {
 
     private @Nullable ConnectionSettings resolved;
 
-    /// The node's CQL address.
+    /// The CQL address of the node of an admin client. Without a host in the settings, the node is asked: its CQL port
+    /// need not listen on loopback, as its admin port does.
     ///
     /// @param port of an option, or null
-    public InetSocketAddress cqlAddress(CommandLine line, @Nullable Integer port) {
+    public InetSocketAddress cqlAddress(
+            CommandLine line, @Nullable Integer port, AdminClient admin) {
+        InetSocketAddress named = cqlAddress(line, port);
+        if (host != null || settings(line).configuredHost() != null) {
+            return named;
+        }
+        InetSocketAddress reported = admin.localCqlAddress(named.getAddress());
+        boolean hasPort = port != null || named.getPort() != CqlContact.DEFAULT_PORT;
+        return reported == null || (hasPort && reported.getPort() != named.getPort())
+                ? named
+                : reported;
+    }
+
+    private InetSocketAddress cqlAddress(CommandLine line, @Nullable Integer port) {
         ConnectionSettings settings = settings(line);
         return HostAddress.parse(
                 "--host",
@@ -118,21 +132,24 @@ public final class ConnectionOptions {
     }
 
     public AdminClient client(CommandLine line, ClientSecurity security) {
+        return client(line, security, null);
+    }
+
+    /// @param cqlPort of an option, or null
+    public AdminClient client(
+            CommandLine line, ClientSecurity security, @Nullable Integer cqlPort) {
         requireValidPort(line);
         ConnectionSettings settings = settings(line);
-        AdminClient client =
-                new AdminClient(
-                        HostAddress.name(settings.host()),
-                        findPort(line, settings, security),
-                        0,
-                        security);
+        String name = HostAddress.name(settings.host());
+        AdminClient client = new AdminClient(name, findPort(line, settings, security), 0, security);
+        // The host names the CQL address, and the admin port is on loopback by default.
         ConnectionSettings.Configured configured = settings.configuredHost();
         if (configured == null) {
-            return client;
+            boolean isUnknown =
+                    new InetSocketAddress(name, 0).isUnresolved(); // the request reports it
+            return isUnknown ? client : client.throughLoopbackIfNeeded(cqlAddress(line, cqlPort));
         }
-        // A configured host names the CQL address, and the admin port is on loopback by default.
-        InetSocketAddress cql = cqlAddress(line, null);
-        return client.throughLoopbackIfNeeded(cql)
+        return client.throughLoopbackIfNeeded(cqlAddress(line, cqlPort))
                 .withHint(
                         "The host is from %s; --host names another, such as 127.0.0.1 for this machine."
                                 .formatted(configured.origin()));
