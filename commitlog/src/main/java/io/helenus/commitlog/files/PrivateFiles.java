@@ -1,13 +1,16 @@
 package io.helenus.commitlog.files;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
@@ -58,6 +61,17 @@ public final class PrivateFiles {
     /// As `FileChannel.open`. A file that exists keeps its mode.
     public static FileChannel open(Path file, OpenOption... options) throws IOException {
         return FileChannel.open(file, Set.of(options), fileMode(file));
+    }
+
+    /// As `Files.newOutputStream`. A regular file that exists becomes private too; a link, pipe or device keeps its mode.
+    public static OutputStream newOutputStream(Path file) throws IOException {
+        if (!Files.exists(file)) {
+            // Not the stream's own channel, which an interrupt would close.
+            open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE).close();
+        } else if (hasModes(file) && Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
+            var _ = remove(file, GROUP_AND_OTHERS);
+        }
+        return Files.newOutputStream(file);
     }
 
     /// As [DirectorySync#createDirectories]. A directory that exists keeps its mode.

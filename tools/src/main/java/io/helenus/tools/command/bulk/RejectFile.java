@@ -1,5 +1,6 @@
 package io.helenus.tools.command.bulk;
 
+import io.helenus.commitlog.files.PrivateFiles;
 import io.helenus.shell.format.ControlCharacters;
 import io.helenus.tools.lib.input.FileFailures;
 import io.helenus.tools.lib.records.RawRow;
@@ -8,7 +9,6 @@ import java.io.IOException;
 import java.io.OutputStreamWriter;
 import java.io.Writer;
 import java.nio.charset.Charset;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
@@ -64,7 +64,9 @@ final class RejectFile implements AutoCloseable {
                                         .formatted(ControlCharacters.escape(file.toString())));
             }
             // What a reason has and the charset has not becomes a question mark.
-            open = new BufferedWriter(new OutputStreamWriter(Files.newOutputStream(file), charset));
+            open =
+                    new BufferedWriter(
+                            new OutputStreamWriter(PrivateFiles.newOutputStream(file), charset));
             writers.put(header, open);
             if (!header.isEmpty()) {
                 open.write(header);

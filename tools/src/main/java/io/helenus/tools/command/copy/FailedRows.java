@@ -1,5 +1,6 @@
 package io.helenus.tools.command.copy;
 
+import io.helenus.commitlog.files.PrivateFiles;
 import io.helenus.shell.copy.CopyConsole;
 import io.helenus.tools.lib.records.RawRow;
 import java.io.BufferedWriter;
@@ -68,7 +69,8 @@ final class FailedRows implements AutoCloseable {
             // fail on it.
             open =
                     new BufferedWriter(
-                            new OutputStreamWriter(Files.newOutputStream(file), options.encoding));
+                            new OutputStreamWriter(
+                                    PrivateFiles.newOutputStream(file), options.encoding));
             writer = open;
         }
         if (layout.header() != null && !layout.header().equals(header)) {

@@ -11,6 +11,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -165,7 +166,11 @@ class BulkToolTest extends BulkToolFixture {
             csv.append('\n');
         }
         String input = file("cities.csv", csv.toString());
+        Path earlier = Files.writeString(directory.resolve("out.rejected"), "of an earlier run");
+        Files.setPosixFilePermissions(earlier, PosixFilePermissions.fromString("rw-r--r--"));
         assertThat(write(file("schema.cql", CITIES), input)).as(err).isEqualTo(1);
+        assertThat(Files.getPosixFilePermissions(earlier))
+                .isEqualTo(PosixFilePermissions.fromString("rw-------"));
         assertThat(out)
                 .contains("Rows read      5,000")
                 .contains("Rows written   4,950")

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -236,6 +237,8 @@ class CopyTest {
                         "<stdin>:1:Failed to process 3 rows; failed rows written to "
                                 + shell.file("bad.err"));
         assertThat(shell.read("bad.err")).isEqualTo("x,2\n,3\n4\n");
+        assertThat(Files.getPosixFilePermissions(shell.file("bad.err")))
+                .isEqualTo(PosixFilePermissions.fromString("rw-------"));
         assertThat(shell.out).contains("2 rows imported from 1 files");
         assertThat(shell.rows("SELECT k FROM " + table)).hasSize(2);
     }
