@@ -2,12 +2,15 @@ package io.helenus.engine.node.history;
 
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.PlaceholderAddress;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.TableSchema;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.UUID;
 
 /// Describes the difference between two states of the cluster metadata as events. Stateless.
 final class ClusterChanges {
@@ -18,7 +21,7 @@ final class ClusterChanges {
         if (!before.schema().version().equals(after.schema().version())) {
             events.add(new Event(atMillis, "schema", describe(before.schema(), after.schema())));
         }
-        for (String text : topology(before, after)) {
+        for (String text : topology(before.nodes(), after.nodes())) {
             events.add(new Event(atMillis, "topology", text));
         }
         return events;
@@ -69,28 +72,46 @@ final class ClusterChanges {
         return (table.isView() ? "view " : "table ") + table.keyspace() + "." + table.name();
     }
 
-    private static List<String> topology(ClusterState before, ClusterState after) {
+    static List<String> topology(Map<UUID, ClusterNode> before, Map<UUID, ClusterNode> after) {
         List<String> changes = new ArrayList<>();
-        for (ClusterNode old : before.nodes().values()) {
-            if (after.node(old.hostId()) == null) {
-                changes.add(name(old) + " left the cluster");
+        for (ClusterNode old : before.values()) {
+            if (!after.containsKey(old.hostId())) {
+                changes.add(name(old, before) + " left the cluster");
             }
         }
-        for (ClusterNode node : after.nodes().values()) {
-            ClusterNode old = before.node(node.hostId());
+        for (ClusterNode node : after.values()) {
+            ClusterNode old = before.get(node.hostId());
             if (old == null || old.state().shown() != node.state().shown()) {
-                changes.add(
-                        name(node) + " is " + node.state().shown().name().toLowerCase(Locale.ROOT));
+                String state = node.state().shown().name().toLowerCase(Locale.ROOT);
+                changes.add(name(node, after) + " is " + state);
             } else if (!old.tokens().equals(node.tokens())) {
-                changes.add(name(node) + " has new tokens");
+                changes.add(name(node, after) + " has new tokens");
             } else if (!old.endpoint().address().equals(node.endpoint().address())) {
-                changes.add(name(old) + " moved to " + node.endpoint().address().getHostAddress());
+                changes.add(
+                        name(old, before)
+                                + (PlaceholderAddress.matches(node.endpoint())
+                                        ? " lost its address to another node"
+                                        : " moved to " + address(node)));
             }
         }
         return changes;
     }
 
-    private static String name(ClusterNode node) {
-        return "Node " + node.endpoint().address().getHostAddress();
+    /// A replaced node has a placeholder, which derives from the address that its replacement has taken over. The host ID
+    /// tells the two apart, and alone names a node whose last address is unknown.
+    private static String name(ClusterNode node, Map<UUID, ClusterNode> nodes) {
+        if (!PlaceholderAddress.matches(node.endpoint())) {
+            return "Node " + address(node);
+        }
+        for (ClusterNode other : nodes.values()) {
+            if (node.endpoint().equals(PlaceholderAddress.of(node.hostId(), other.endpoint()))) {
+                return "Node %s (replaced, host ID %s)".formatted(address(other), node.hostId());
+            }
+        }
+        return "Node " + node.hostId();
+    }
+
+    private static String address(ClusterNode node) {
+        return node.endpoint().address().getHostAddress();
     }
 }
