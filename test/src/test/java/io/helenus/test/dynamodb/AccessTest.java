@@ -375,6 +375,18 @@ final class AccessTest {
     }
 
     @Test
+    void aDeniedCreateTableNamesAResourceThatCanBeGranted() throws IOException {
+        createRole("founder");
+        cql("DROP KEYSPACE IF EXISTS dynamodb");
+        assertThat(call("founder", "CreateTable", TABLE.formatted("first")).message())
+                .contains("no CREATE permission on <all keyspaces>");
+        assertThat(call("owner", "CreateTable", TABLE.formatted("first")).type()).isEmpty();
+        assertThat(call("founder", "CreateTable", TABLE.formatted("second")).message())
+                .contains("no CREATE permission on <all tables in dynamodb>");
+        assertThat(call("owner", "DeleteTable", "{'TableName':'first'}").type()).isEmpty();
+    }
+
+    @Test
     void aRestoreNeedsCreateAndSelect() throws IOException {
         createRole("restorer");
         assertThat(call("owner", "CreateTable", TABLE.formatted("saved")).type()).isEmpty();

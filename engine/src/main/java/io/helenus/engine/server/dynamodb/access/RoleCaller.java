@@ -104,6 +104,11 @@ final class RoleCaller implements Caller {
 
     @Override
     public void require(Permission permission, Resource resource) {
+        require(permission, resource, resource);
+    }
+
+    @Override
+    public void require(Permission permission, Resource resource, Resource grantable) {
         Audited request = audited;
         if (request != null && request.resources().add(resource) && waitsPerTable(request.type())) {
             node.audit().admit(request.type(), role, resource.keyspace());
@@ -114,7 +119,7 @@ final class RoleCaller implements Caller {
             watched.add(permission, resource);
         }
         if (!allows(permission, resource)) {
-            throw ApiException.from(Authorizer.denied(principal, permission, resource));
+            throw ApiException.from(Authorizer.denied(principal, permission, grantable));
         }
     }
 

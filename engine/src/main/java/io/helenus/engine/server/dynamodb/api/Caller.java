@@ -54,6 +54,13 @@ public interface Caller {
     /// Checks a permission on any resource, such as CREATE on `Resource.allTables(keyspace)`.
     default void require(Permission permission, Resource resource) {}
 
+    /// As [#require(Permission, Resource)], for a resource that may not exist yet.
+    ///
+    /// @param grantable the resource or a parent of it, which a denial names
+    default void require(Permission permission, Resource resource, Resource grantable) {
+        require(permission, resource);
+    }
+
     /// Checks a write.
     ///
     /// @param readsItem whether its response or its success depends on the stored item

@@ -122,7 +122,7 @@ record ContinuousBackups(Backend backend, ItemTables tables, TableChanges change
         ItemTable live = tables.find(request.source());
         String keyspace = backend.keyspace();
         String sourceName = live == null ? CqlNames.of(request.source()) : live.schema().name();
-        call.caller().require(Permission.CREATE, Resource.allTables(keyspace));
+        changes.requireCreate(call);
         call.caller().require(Permission.SELECT, Resource.table(keyspace, sourceName));
         requireUnused(request.target());
         requireRecoverable(request, live);

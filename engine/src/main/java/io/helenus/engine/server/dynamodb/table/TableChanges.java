@@ -51,12 +51,19 @@ record TableChanges(Backend backend) {
         return new SchemaTransformation.DropTable(table.keyspace(), table.name());
     }
 
+    /// The first table creates the keyspace, and nothing can be granted on a keyspace before it exists.
+    void requireCreate(Call call) {
+        Resource tables = Resource.allTables(backend.keyspace());
+        boolean exists = backend.schemas().current().keyspace(backend.keyspace()) != null;
+        call.caller().require(Permission.CREATE, tables, exists ? tables : Resource.ALL_KEYSPACES);
+    }
+
     ItemTable create(
             Call call,
             String name,
             BiFunction<Schema, DdlContext, List<SchemaTransformation>> planner) {
         String keyspace = backend.keyspace();
-        call.caller().require(Permission.CREATE, Resource.allTables(keyspace));
+        requireCreate(call);
         if (backend.schemas().current().keyspace(keyspace) == null) {
             var _ = commit(call, null, this::createKeyspace);
         }
