@@ -129,7 +129,12 @@ final class SeedDiscovery {
                     if (mayFoundWithout(late.silent(), seeds)) {
                         return null;
                     }
-                    giveUpIfLate(seeds, describe(late) + (late.silent().stream().anyMatch(this::hasFailedTls) ? "" : ". " + ADVICE));
+                    giveUpIfLate(
+                            seeds,
+                            describe(late)
+                                    + (late.silent().stream().anyMatch(this::hasFailedTls)
+                                            ? ""
+                                            : ". " + ADVICE));
                 }
                 case DiscoveryOutcome.Conflict conflict -> onConflict(conflict);
                 case DiscoveryOutcome.Refused refused -> onRefused(refused);

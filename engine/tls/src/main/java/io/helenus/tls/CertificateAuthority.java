@@ -1,15 +1,5 @@
 package io.helenus.tls;
 
-import org.bouncycastle.crypto.util.PrivateKeyFactory;
-import org.bouncycastle.crypto.digests.SHA256Digest;
-import org.bouncycastle.crypto.signers.HMacDSAKCalculator;
-import org.bouncycastle.crypto.signers.ECDSASigner;
-import org.bouncycastle.crypto.signers.DSADigestSigner;
-import org.bouncycastle.crypto.Signer;
-import org.bouncycastle.asn1.nist.NISTObjectIdentifiers;
-import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
-import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
-import org.bouncycastle.operator.bc.BcECContentSignerBuilder;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.InetAddress;
@@ -41,6 +31,8 @@ import java.util.Set;
 import javax.crypto.KDF;
 import javax.crypto.spec.HKDFParameterSpec;
 import javax.security.auth.x500.X500Principal;
+import org.bouncycastle.asn1.nist.NISTObjectIdentifiers;
+import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
 import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.CRLNumber;
 import org.bouncycastle.asn1.x509.CRLReason;
@@ -51,6 +43,7 @@ import org.bouncycastle.asn1.x509.GeneralNames;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
 import org.bouncycastle.asn1.x9.X9ECParameters;
+import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
 import org.bouncycastle.cert.X509v2CRLBuilder;
 import org.bouncycastle.cert.X509v3CertificateBuilder;
 import org.bouncycastle.cert.jcajce.JcaX509CRLHolder;
@@ -58,10 +51,17 @@ import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
 import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
 import org.bouncycastle.cert.jcajce.JcaX509v2CRLBuilder;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
+import org.bouncycastle.crypto.Signer;
+import org.bouncycastle.crypto.digests.SHA256Digest;
 import org.bouncycastle.crypto.ec.CustomNamedCurves;
+import org.bouncycastle.crypto.signers.DSADigestSigner;
+import org.bouncycastle.crypto.signers.ECDSASigner;
+import org.bouncycastle.crypto.signers.HMacDSAKCalculator;
+import org.bouncycastle.crypto.util.PrivateKeyFactory;
 import org.bouncycastle.math.ec.FixedPointCombMultiplier;
 import org.bouncycastle.operator.ContentSigner;
 import org.bouncycastle.operator.OperatorCreationException;
+import org.bouncycastle.operator.bc.BcECContentSignerBuilder;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.jspecify.annotations.Nullable;
 
@@ -174,15 +174,18 @@ public final class CertificateAuthority {
     }
 
     /// Signs as RFC 6979 does, so that all nodes with one secret have the same `ca.pem`, byte for byte.
-    private static ContentSigner deterministicSigner(PrivateKey key) throws IOException, GeneralSecurityException {
+    private static ContentSigner deterministicSigner(PrivateKey key)
+            throws IOException, GeneralSecurityException {
         var builder =
                 new BcECContentSignerBuilder(
                         new AlgorithmIdentifier(X9ObjectIdentifiers.ecdsa_with_SHA256),
                         new AlgorithmIdentifier(NISTObjectIdentifiers.id_sha256)) {
                     @Override
-                    protected Signer createSigner(AlgorithmIdentifier signature, AlgorithmIdentifier digest) {
+                    protected Signer createSigner(
+                            AlgorithmIdentifier signature, AlgorithmIdentifier digest) {
                         return new DSADigestSigner(
-                                new ECDSASigner(new HMacDSAKCalculator(new SHA256Digest())), new SHA256Digest());
+                                new ECDSASigner(new HMacDSAKCalculator(new SHA256Digest())),
+                                new SHA256Digest());
                     }
                 };
         try {
@@ -248,11 +251,7 @@ public final class CertificateAuthority {
                 wanted.until().isBefore(limit) ? wanted : new Validity(wanted.from(), limit);
         KeyPair keys = newKeys(random);
         X509v3CertificateBuilder builder =
-                builder(
-                                certificate.getSubjectX500Principal(),
-                                name(subject),
-                                keys,
-                                validity)
+                builder(certificate.getSubjectX500Principal(), name(subject), keys, validity)
                         .addExtension(Extension.basicConstraints, true, new BasicConstraints(false))
                         .addExtension(
                                 Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature))
@@ -316,14 +315,12 @@ public final class CertificateAuthority {
 
     /// No key gets two certificates, so its digest is a unique serial number.
     private static X509v3CertificateBuilder builder(
-            X500Principal issuer,
-            X500Principal subject,
-            KeyPair keys,
-            Validity validity)
+            X500Principal issuer, X500Principal subject, KeyPair keys, Validity validity)
             throws IOException, GeneralSecurityException {
         return new JcaX509v3CertificateBuilder(
                         issuer,
-                        new BigInteger(1, digest(keys), 0, SERIAL_BITS / Byte.SIZE).setBit(SERIAL_BITS),
+                        new BigInteger(1, digest(keys), 0, SERIAL_BITS / Byte.SIZE)
+                                .setBit(SERIAL_BITS),
                         Date.from(validity.from()),
                         Date.from(validity.until()),
                         subject,

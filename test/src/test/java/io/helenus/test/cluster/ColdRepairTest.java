@@ -164,7 +164,10 @@ final class ColdRepairTest {
         for (int node : List.of(0, 1)) {
             Waiting.until(
                     "both replicas have the cells",
-                    () -> rows(node).stream().allMatch(row -> row.contains("\"v\": 2")) ? null : "node %s has not".formatted(node));
+                    () ->
+                            rows(node).stream().allMatch(row -> row.contains("\"v\": 2"))
+                                    ? null
+                                    : "node %s has not".formatted(node));
         }
         List<String> expected = rows(0);
         assertThat(rows(1)).hasSize(SENSORS).isEqualTo(expected);

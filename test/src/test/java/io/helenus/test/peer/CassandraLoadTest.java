@@ -275,16 +275,7 @@ final class CassandraLoadTest {
 
         assertThat(rows("SELECT * FROM loader.by_path")).containsExactly("[k=1, v='one']");
         assertThat(rows("SELECT * FROM loader.by_option")).containsExactly("[k=1, v='one']");
-        assertThat(
-                        Tool.ends(
-                                1,
-                                Tool.with(
-                                        common,
-                                        "sstableloader",
-                                        "-tb",
-                                        "missing",
-                                        "-cph",
-                                        "4")))
+        assertThat(Tool.ends(1, Tool.with(common, "sstableloader", "-tb", "missing", "-cph", "4")))
                 .contains("no effect in Helenus: -cph", "there is no table loader.missing");
     }
 

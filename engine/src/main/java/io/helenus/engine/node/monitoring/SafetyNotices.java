@@ -1,20 +1,20 @@
 package io.helenus.engine.node.monitoring;
 
-import java.util.function.BiConsumer;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Set;
-import io.helenus.gossip.Endpoint;
-import io.helenus.engine.cluster.gossip.LocalState;
-import io.helenus.engine.cluster.gossip.GossipListener;
 import io.helenus.commitlog.SyncMode;
 import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.gossip.GossipListener;
+import io.helenus.engine.cluster.gossip.LocalState;
 import io.helenus.engine.cluster.lineage.UnsyncedWrites;
 import io.helenus.engine.config.Setting;
 import io.helenus.engine.node.service.NodeContext;
 import io.helenus.engine.node.service.NodeService;
+import io.helenus.gossip.Endpoint;
 import io.helenus.gossip.exchange.StateKey;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
 
 /// Shows in `nodetool status` the nodes that serve strangers, and the nodes and keyspaces that acknowledge writes before
 /// they are on disk. Any thread.
