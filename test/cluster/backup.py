@@ -508,8 +508,10 @@ def main(kind: str, cleanup: ExitStack) -> None:
         with cluster(count, first, *settings) as nodes:
             nodes.backup(*restore, "--at", moment)
             if not settings:
-                assert "Restored 0 tables" in nodes.backup(*restore, "--at", moment)
-                check_secrets(nodes, key, [*restore, "--at", moment])
+                again = [*restore, "--at", moment]
+                assert "--roles to complete them" in nodes.backup(*again, code=1)
+                assert "Restored 0 tables" in nodes.backup(*again, "--no-roles")
+                check_secrets(nodes, key, [*again, "--roles"])
             check_bank(nodes, model)
             check(nodes, expected, events)
             say(f"{count} nodes have everything as of {moment}")

@@ -63,7 +63,7 @@ CREATE TABLE shop.legacy_keys (k int, c int, PRIMARY KEY (k, c)) WITH COMPACT ST
 INSERT INTO shop.legacy_keys (k, c) VALUES (-1, 2);
 
 CREATE ROLE readers;
-CREATE ROLE 'Web App' WITH LOGIN = true AND PASSWORD = 'app secret';
+CREATE ROLE 'Web App' WITH LOGIN = true AND PASSWORD = 'the shop front 27';
 GRANT readers TO 'Web App';
 GRANT SELECT ON KEYSPACE shop TO readers;
 GRANT MODIFY ON shop."Orders" TO 'Web App';

@@ -192,7 +192,7 @@ def await_view(session: Any) -> None:
 
 
 def check_login(host: str) -> None:
-    session = connect(host, "Web App", "app secret")
+    session = connect(host, "Web App", "the shop front 27")
     session.execute('UPDATE shop."Orders" SET tags = tags + {} WHERE ' + ORDER)
     session.cluster.shutdown()
 

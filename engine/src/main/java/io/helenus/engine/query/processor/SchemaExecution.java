@@ -26,6 +26,7 @@ import io.helenus.engine.schema.SchemaChange;
 import io.helenus.engine.schema.describe.DescribeResult;
 import io.helenus.engine.util.clock.WallClock;
 import io.helenus.engine.util.metrics.LogText;
+import io.helenus.engine.util.metrics.UserText;
 import io.helenus.engine.util.statements.StatementText;
 import io.helenus.sstable.model.ByteWriter;
 import java.time.Duration;
@@ -168,7 +169,8 @@ final class SchemaExecution {
                     change.keyspace(),
                     change.target() == SchemaChange.Target.KEYSPACE ? "" : "." + change.name(),
                     client,
-                    LogText.line(StatementText.forOthers(text), LOGGED_CHARS_MAX));
+                    UserText.statement(
+                            LogText.line(StatementText.forOthers(text), LOGGED_CHARS_MAX)));
         }
     }
 

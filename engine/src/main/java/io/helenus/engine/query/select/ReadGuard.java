@@ -10,6 +10,7 @@ import io.helenus.engine.schema.SchemaNames;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.types.Names;
 import io.helenus.engine.util.metrics.LogText;
+import io.helenus.engine.util.metrics.UserText;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.ReadTally;
 import io.helenus.sstable.model.RowKeys;
@@ -89,7 +90,11 @@ final class ReadGuard {
 
     /// @param text for the client
     /// @param logged the same without the partition key
-    record Warning(String text, String logged) {}
+    record Warning(String text, UserText logged) {
+        Warning(String text) {
+            this(text, new UserText(text, text));
+        }
+    }
 
     /// The warnings and counts of the commands before the current one.
     record Saved(List<Warning> warnings, int rows, int tombstones, long allRows, long bytes) {}
@@ -108,7 +113,7 @@ final class ReadGuard {
 
     /// Adds a warning that is sent and logged if the read succeeds.
     void warn(String text) {
-        warnings.add(new Warning(text, text));
+        warnings.add(new Warning(text));
     }
 
     /// Bytes that the values of a page may have.
@@ -131,7 +136,7 @@ final class ReadGuard {
             warnings.add(
                     new Warning(
                             before + statement(plan, request, partition, true) + after,
-                            before + logged(plan, request, partition) + after));
+                            UserText.around(before, logged(plan, request, partition), after)));
         }
     }
 
@@ -176,7 +181,7 @@ final class ReadGuard {
         warnings.add(
                 new Warning(
                         before + shown + token(plan, partition) + after,
-                        before + logged(plan, request, partition) + after));
+                        UserText.around(before, logged(plan, request, partition), after)));
     }
 
     /// A key is often a secret, such as a session id. Its token finds the partition too.
@@ -200,7 +205,7 @@ final class ReadGuard {
                             "Read on table %s has exceeded the size warning threshold of %,d bytes",
                             plan.table(),
                             limits.coordinatorBytesWarn());
-            warnings.add(new Warning(text, text));
+            warnings.add(new Warning(text));
         }
         if (!warnings.isEmpty()) {
             tell(request);
@@ -221,7 +226,7 @@ final class ReadGuard {
 
     /// Says which limit ended the read.
     CqlException failure(SelectPlan plan, Request request, ByteWriter partition) {
-        String statement = logged(plan, request, partition);
+        UserText statement = UserText.statement(logged(plan, request, partition));
         if (tally.tombstones() > limits.tombstonesFail() && !exempt) {
             LOG.error(
                     "Scanned over {} tombstones during query '{}'; query aborted (see tombstone_failure_threshold); role {}",

@@ -229,7 +229,7 @@ public final class SlowQueries {
                     slow.role(),
                     slow.keyspace(),
                     describe(slow.time()),
-                    slow.statement());
+                    UserText.statement(slow.statement()));
         }
         long more = takeOthers();
         if (more > 0) {

@@ -11,6 +11,7 @@ import io.helenus.sstable.codec.ZstdLibrary;
 import io.helenus.tools.lib.cli.Command;
 import io.helenus.tools.lib.cli.Context;
 import io.helenus.tools.lib.output.EscapingLayout;
+import io.helenus.tools.lib.output.UserTextFilter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -151,6 +152,9 @@ final class NodeProcess implements AutoCloseable {
         if (LoggerFactory.getILoggerFactory() instanceof LoggerContext log) {
             EscapingLayout.install(log);
             ServerLog.install(log, logs);
+            if (settings.encryption().enabled()) {
+                log.addTurboFilter(new UserTextFilter());
+            }
         }
     }
 

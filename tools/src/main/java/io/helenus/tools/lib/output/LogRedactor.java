@@ -10,6 +10,7 @@ import io.helenus.engine.storage.TableName;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.util.metrics.RedactedException;
 import io.helenus.engine.util.metrics.SafeText;
+import io.helenus.engine.util.metrics.UserText;
 import io.helenus.gossip.Endpoint;
 import io.helenus.gossip.ring.Member;
 import io.helenus.shell.format.ControlCharacters;
@@ -140,7 +141,7 @@ final class LogRedactor {
                     ReplicaNode _ ->
                     value.toString();
             case TableSchema _, TableStore _, TableName _, SafeText _ -> value.toString();
-            case String text -> phrases(text, callers);
+            case String _, UserText _ -> phrases(value.toString(), callers);
             case Throwable thrown -> thrown.getClass().getName();
             default -> "?";
         };
