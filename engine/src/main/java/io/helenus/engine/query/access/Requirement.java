@@ -7,7 +7,7 @@ import io.helenus.engine.cluster.auth.Resource;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The permissions that a statement needs. Immutable; a check that passes allocates nothing.
+/// The permissions that a statement needs. Any thread; a check that passes allocates nothing.
 @FunctionalInterface
 public interface Requirement {
     /// Any client that has logged in may run the statement.
@@ -18,7 +18,7 @@ public interface Requirement {
     void check(Authorizer authorizer, @Nullable Principal role);
 
     static Requirement of(Permission permission, Resource resource) {
-        return (authorizer, role) -> authorizer.require(role, permission, resource);
+        return new PermissionRequirement(permission, resource);
     }
 
     static Requirement all(List<Requirement> requirements) {
