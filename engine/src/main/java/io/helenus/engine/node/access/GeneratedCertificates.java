@@ -7,6 +7,7 @@ import io.helenus.tls.CertificateAuthority;
 import io.helenus.tls.KeyStoreSource;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -14,6 +15,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -107,8 +109,12 @@ public final class GeneratedCertificates {
         if (generated != null) {
             generated.secret().store();
             Path file = settings.dataDirectory().resolve(AUTHORITY_FILE);
+            byte[] content = generated.authorities().getBytes(StandardCharsets.US_ASCII);
+            if (Files.exists(file) && Arrays.equals(Files.readAllBytes(file), content)) {
+                return; // a restart must not need disk space for it
+            }
             Path draft = file.resolveSibling(AUTHORITY_FILE + ".tmp");
-            Files.writeString(draft, generated.authorities());
+            Files.write(draft, content);
             if (draft.getFileSystem().supportedFileAttributeViews().contains("posix")) {
                 // The launcher's umask would hide it from the accounts of applications.
                 Files.setPosixFilePermissions(draft, PosixFilePermissions.fromString("rw-r--r--"));

@@ -192,6 +192,18 @@ class NetworkAccessTest {
     }
 
     @Test
+    void aRestartWritesTheAuthorityOnlyIfItDiffers() throws IOException {
+        Path file = Files.writeString(Files.createDirectories(data()).resolve("ca.pem"), "torn");
+        Settings settings = settings("network password secret");
+        new GeneratedCertificates(settings, new SecureRandom()).store();
+        assertThat(file).content().startsWith("-----BEGIN CERTIFICATE-----");
+
+        Files.createDirectory(data().resolve("ca.pem.tmp")); // fails a write, as a full disk does
+        new GeneratedCertificates(settings, new SecureRandom()).store();
+        assertThat(file).content().startsWith("-----BEGIN CERTIFICATE-----");
+    }
+
+    @Test
     void aTrivialPasswordClosesNoNode() {
         String words = "network HELENUS_SUPERUSER_PASSWORD=cassandra";
 
