@@ -33,6 +33,7 @@ abstract class TableLookups {
                     // They only report sizes and status.
                     "IndexTableSource",
                     "TableEstimates",
+                    "TableMetricViews",
                     "RequestSource",
                     "LoadSurvey",
                     "Backlog.heldBytes",

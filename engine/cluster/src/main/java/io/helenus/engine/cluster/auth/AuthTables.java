@@ -37,9 +37,9 @@ public final class AuthTables {
 
     private List<VirtualTable> tables() {
         return List.of(
-                perRole("roles", AuthTables::role),
+                byRole("roles", AuthTables::role),
                 perRole("role_members", AuthTables::memberships),
-                perRole("role_permissions", this::permissions),
+                byRole("role_permissions", this::permissions),
                 perRole("resource_role_permissons_index", this::permissionIndex),
                 perRole(
                         "network_permissions",
@@ -49,6 +49,14 @@ public final class AuthTables {
                         (rows, role) -> restriction(rows, role, "cidr_groups", role.cidrGroups())),
                 table("identity_to_role", AuthTables::identities),
                 table("cidr_groups", AuthTables::cidrGroups));
+    }
+
+    /// A table whose partition key is the role's name.
+    private VirtualTable byRole(String name, BiConsumer<VirtualRows, Role> ofRole) {
+        return table(
+                name,
+                (rows, all) ->
+                        rows.groups(all.roles(), (role, group) -> ofRole.accept(group, role)));
     }
 
     private VirtualTable perRole(String name, BiConsumer<VirtualRows, Role> ofRole) {

@@ -7,6 +7,7 @@ import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.types.NativeType;
 import io.helenus.engine.types.UserType;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /// `system_views.schema_comments` and `system_views.schema_security_labels`.
@@ -31,12 +32,16 @@ public final class AnnotationTables {
 
     static VirtualTable of(Supplier<Schema> schema, boolean isLabel) {
         return ComputedTable.of(
-                isLabel ? LABELS : COMMENTS,
-                rows -> {
-                    for (KeyspaceSchema keyspace : schema.get().keyspaces().values()) {
-                        new KeyspaceRows(keyspace, isLabel, rows).addAll();
-                    }
-                });
+                        isLabel ? LABELS : COMMENTS,
+                        rows -> {
+                            Set<String> selected = rows.names("keyspace_name");
+                            for (KeyspaceSchema keyspace : schema.get().keyspaces().values()) {
+                                if (selected == null || selected.contains(keyspace.name())) {
+                                    new KeyspaceRows(keyspace, isLabel, rows).addAll();
+                                }
+                            }
+                        })
+                .blocking();
     }
 
     private record KeyspaceRows(KeyspaceSchema keyspace, boolean isLabel, VirtualRows rows) {

@@ -18,18 +18,17 @@ public final class BuiltIndexesTable {
     public static VirtualTable of(Supplier<Schema> current, Progress progress) {
         return ComputedTable.of(
                 SystemSchema.systemTable("IndexInfo"),
-                rows -> addRows(current.get(), progress, rows));
+                rows ->
+                        rows.groups(
+                                current.get().keyspaces(),
+                                (keyspace, group) -> addRows(keyspace, progress, group)));
     }
 
-    private static void addRows(Schema schema, Progress progress, VirtualRows rows) {
-        for (KeyspaceSchema keyspace : schema.keyspaces().values()) {
-            for (TableSchema table : keyspace.tables().values()) {
-                for (IndexSchema index : table.indexes().values()) {
-                    if (progress.isComplete(table, index)) {
-                        rows.add()
-                                .text("table_name", keyspace.name())
-                                .text("index_name", index.name());
-                    }
+    private static void addRows(KeyspaceSchema keyspace, Progress progress, VirtualRows rows) {
+        for (TableSchema table : keyspace.tables().values()) {
+            for (IndexSchema index : table.indexes().values()) {
+                if (progress.isComplete(table, index)) {
+                    rows.add().text("table_name", keyspace.name()).text("index_name", index.name());
                 }
             }
         }

@@ -6,9 +6,9 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/// A virtual table that collects its rows for each read and sorts them by primary key. Any thread.
+/// A virtual table whose rows come from a function. Any thread.
 ///
-/// @param source adds the rows, in any order
+/// @param source see [VirtualTable#addRows]
 public record ComputedTable(TableSchema schema, Consumer<VirtualRows> source, boolean waitsForDisk)
         implements VirtualTable {
     public static ComputedTable of(TableSchema schema, Consumer<VirtualRows> source) {
@@ -27,9 +27,7 @@ public record ComputedTable(TableSchema schema, Consumer<VirtualRows> source, bo
     }
 
     @Override
-    public void rows(RowConsumer consumer) {
-        VirtualRows rows = new VirtualRows(schema);
+    public void addRows(VirtualRows rows) {
         source.accept(rows);
-        rows.sort().sendTo(consumer);
     }
 }

@@ -1,7 +1,13 @@
 package io.helenus.engine.schema.system;
 
+import io.helenus.engine.schema.KeyspaceSchema;
+import io.helenus.engine.schema.Schema;
+import io.helenus.engine.schema.SchemaNames;
+import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.types.value.Wire;
 import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /// `system.size_estimates` and `system.table_estimates`: the estimated size of each table in the node's primary ranges.
@@ -44,21 +50,55 @@ public final class EstimateTables {
         }
     }
 
+    /// Estimates tables on one ring. One thread at a time.
+    public interface Estimates {
+        List<Row> of(KeyspaceSchema keyspace, TableSchema table);
+    }
+
     private EstimateTables() {}
 
-    public static List<VirtualTable> tables(Supplier<List<Row>> rows) {
+    /// @param estimates is called once for each read
+    public static List<VirtualTable> tables(
+            Supplier<Schema> schema, Supplier<Estimates> estimates) {
         return List.of(
-                ComputedTable.of(
-                        SystemSchema.systemTable("size_estimates"),
-                        () ->
-                                rows.get().stream()
-                                        .filter(row -> row.type == RangeType.LOCAL_PRIMARY)
-                                        .toList(),
-                        EstimateTables::write),
-                ComputedTable.of(
-                        SystemSchema.systemTable("table_estimates"),
-                        rows,
-                        (row, out) -> write(row, out.text("range_type", row.type.text))));
+                table(
+                        "size_estimates",
+                        schema,
+                        estimates,
+                        (row, rows) -> {
+                            if (row.type == RangeType.LOCAL_PRIMARY) {
+                                write(row, rows.add());
+                            }
+                        }),
+                table(
+                        "table_estimates",
+                        schema,
+                        estimates,
+                        (row, rows) -> write(row, rows.add().text("range_type", row.type.text))));
+    }
+
+    /// Blocking, because one table can have thousands of SSTables.
+    private static VirtualTable table(
+            String name,
+            Supplier<Schema> schema,
+            Supplier<Estimates> source,
+            BiConsumer<Row, VirtualRows> writer) {
+        Consumer<VirtualRows> all =
+                keyspaces -> {
+                    Estimates estimates = source.get();
+                    keyspaces.groups(
+                            schema.get().keyspaces(),
+                            it -> !SchemaNames.isLocalSystem(it.name()) && !it.isVirtual(),
+                            (keyspace, tables) ->
+                                    tables.groups(
+                                            keyspace.tables(),
+                                            (table, rows) ->
+                                                    estimates
+                                                            .of(keyspace, table)
+                                                            .forEach(row ->
+                                                                    writer.accept(row, rows))));
+                };
+        return ComputedTable.of(SystemSchema.systemTable(name), all).blocking();
     }
 
     private static void write(Row row, VirtualRow out) {

@@ -4,7 +4,6 @@ import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.types.NativeType;
 import io.helenus.engine.types.value.Wire;
 import java.util.List;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -50,15 +49,9 @@ public final class HotPartitionsTable implements VirtualTable {
         return SCHEMA;
     }
 
-    @Override
-    public void rows(RowConsumer consumer) {
-        rows(_ -> false, consumer);
-    }
-
     /// The token is hidden with the key, because a short key is easy to find from its token.
     @Override
-    public void rows(Predicate<TableSchema> mayReadKeys, RowConsumer consumer) {
-        VirtualRows all = new VirtualRows(SCHEMA);
+    public void addRows(VirtualRows all) {
         for (Row row : rows.get()) {
             VirtualRow out =
                     all.add()
@@ -69,11 +62,10 @@ public final class HotPartitionsTable implements VirtualTable {
                             .set("requests_per_second", Wire.float64(row.requestsPerSecond()))
                             .set("error_per_second", Wire.float64(row.errorPerSecond()))
                             .set("share", Wire.float64(row.share()));
-            if (mayReadKeys.test(row.table())) {
+            if (all.viewer().mayReadKeys().test(row.table())) {
                 out.set("partition_token", Wire.int64(row.token()))
                         .text("partition_key", row.key());
             }
         }
-        all.sort().sendTo(consumer);
     }
 }

@@ -1,7 +1,6 @@
 package io.helenus.engine.schema.system;
 
 import io.helenus.engine.schema.ColumnSchema;
-import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.MaskSchema;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.types.CqlType;
@@ -19,32 +18,29 @@ import java.util.StringJoiner;
 final class MaskRows {
     private MaskRows() {}
 
-    static void masks(KeyspaceSchema keyspace, VirtualRows rows) {
-        for (TableSchema shown : keyspace.tables().values()) {
-            for (ColumnSchema column : shown.columns()) {
-                MaskSchema mask = column.mask();
-                if (mask == null) {
-                    continue;
-                }
-                List<MaskSchema.Argument> arguments = mask.arguments();
-                rows.add()
-                        .text("keyspace_name", keyspace.name())
-                        .text("table_name", shown.name())
-                        .text("column_name", column.name())
-                        .set(
-                                "function_argument_nulls",
-                                Wire.list(arguments, each -> Wire.bool(each.value() == null)))
-                        .set(
-                                "function_argument_types",
-                                Wire.list(arguments, each -> Wire.text(each.type().cqlName())))
-                        .set(
-                                "function_argument_values",
-                                Wire.texts(arguments.stream().map(MaskRows::text).toList()))
-                        .text("function_keyspace", mask.keyspace())
-                        .text("function_name", mask.function());
+    static void masks(TableSchema shown, VirtualRows rows) {
+        for (ColumnSchema column : shown.columns()) {
+            MaskSchema mask = column.mask();
+            if (mask == null) {
+                continue;
             }
+            List<MaskSchema.Argument> arguments = mask.arguments();
+            rows.add()
+                    .text("keyspace_name", shown.keyspace())
+                    .text("table_name", shown.name())
+                    .text("column_name", column.name())
+                    .set(
+                            "function_argument_nulls",
+                            Wire.list(arguments, each -> Wire.bool(each.value() == null)))
+                    .set(
+                            "function_argument_types",
+                            Wire.list(arguments, each -> Wire.text(each.type().cqlName())))
+                    .set(
+                            "function_argument_values",
+                            Wire.texts(arguments.stream().map(MaskRows::text).toList()))
+                    .text("function_keyspace", mask.keyspace())
+                    .text("function_name", mask.function());
         }
-        rows.sort();
     }
 
     private static String text(MaskSchema.Argument argument) {

@@ -49,7 +49,10 @@ public final class NodeTables {
     /// `system.prepared_statements`, with those that the node knows now.
     public static VirtualTable preparedStatements(Supplier<List<PreparedRow>> statements) {
         return ComputedTable.of(
-                SystemSchema.systemTable("prepared_statements"), statements, NodeTables::prepared);
+                        SystemSchema.systemTable("prepared_statements"),
+                        statements,
+                        NodeTables::prepared)
+                .blocking();
     }
 
     /// Sets the columns that all three tables have.

@@ -120,7 +120,7 @@ public final class NodeViews {
 
     public static List<VirtualTable> tables(Source source) {
         return List.of(
-                ComputedTable.of(CLIENTS, source::clients, NodeViews::client),
+                ComputedTable.of(CLIENTS, source::clients, NodeViews::client).blocking(),
                 ComputedTable.of(
                         SETTINGS, () -> SettingRows.of(source.settings()), NodeViews::setting),
                 ComputedTable.of(CACHES, source::caches, NodeViews::cache),

@@ -18,15 +18,13 @@ import io.helenus.engine.schema.options.TransactionalMode;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.UserType;
 import io.helenus.engine.types.value.Wire;
-import io.helenus.gossip.ring.Murmur3Token;
 import io.helenus.sstable.model.DroppedCells;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -35,72 +33,54 @@ import java.util.function.Supplier;
 final class SchemaProjection {
     private static final long MICROS_PER_MILLI = 1000;
 
-    /// Adds one keyspace's rows, in clustering order.
-    @FunctionalInterface
-    private interface KeyspaceRows {
-        void rows(KeyspaceSchema keyspace, VirtualRows rows);
-    }
-
-    private record Projection(
-            TableSchema schema,
-            Supplier<Schema> current,
-            Predicate<KeyspaceSchema> shown,
-            KeyspaceRows rows)
-            implements VirtualTable {
-        @Override
-        public void rows(RowConsumer consumer) {
-            List<KeyspaceSchema> keyspaces = new ArrayList<>(current.get().keyspaces().values());
-            keyspaces.removeIf(shown.negate());
-            boolean isByName = SchemaNames.isVirtualSystem(schema.keyspace());
-            keyspaces.sort(
-                    Comparator.comparing(
-                            KeyspaceSchema::name,
-                            isByName ? SchemaNames.BYTE_ORDER : SchemaProjection::byToken));
-            for (KeyspaceSchema keyspace : keyspaces) {
-                VirtualRows partition = new VirtualRows(schema);
-                rows.rows(keyspace, partition);
-                partition.sendTo(consumer);
-            }
-        }
-    }
-
     private SchemaProjection() {}
-
-    /// The order of partitions with a text key.
-    static int byToken(String a, String b) {
-        return byToken(Wire.text(a), Wire.text(b));
-    }
-
-    static int byToken(byte[] a, byte[] b) {
-        int order = Long.compare(Murmur3Token.of(a, 0, a.length), Murmur3Token.of(b, 0, b.length));
-        return order != 0 ? order : Arrays.compareUnsigned(a, b);
-    }
 
     static List<VirtualTable> tables(Supplier<Schema> current) {
         return List.of(
                 stored(current, "keyspaces", SchemaProjection::keyspaceRow),
-                stored(current, "tables", SchemaProjection::tableRows),
+                stored(current, "tables", byTable(it -> !it.isView(), SchemaProjection::tableRows)),
                 stored(current, "views", SchemaProjection::viewRows),
-                stored(current, "columns", SchemaProjection::columnRows),
-                stored(current, "dropped_columns", SchemaProjection::droppedColumnRows),
-                stored(current, "column_masks", MaskRows::masks),
-                stored(current, "types", SchemaProjection::typeRows),
-                stored(current, "indexes", SchemaProjection::indexRows),
+                stored(current, "columns", byTable(_ -> true, SchemaProjection::columnRows)),
+                stored(
+                        current,
+                        "dropped_columns",
+                        byTable(
+                                it -> !it.dropped().isEmpty(),
+                                SchemaProjection::droppedColumnRows)),
+                stored(current, "column_masks", byTable(_ -> true, MaskRows::masks)),
+                stored(
+                        current,
+                        "types",
+                        (keyspace, rows) ->
+                                rows.groups(keyspace.types(), SchemaProjection::typeRow)),
+                stored(
+                        current,
+                        "indexes",
+                        byTable(it -> !it.indexes().isEmpty(), SchemaProjection::indexRows)),
                 stored(current, "functions", FunctionRows::functions),
                 stored(current, "aggregates", FunctionRows::aggregates),
                 virtual(current, "keyspaces", SchemaProjection::virtualKeyspaceRow),
-                virtual(current, "tables", SchemaProjection::virtualTableRows),
-                virtual(current, "columns", SchemaProjection::columnRows));
+                virtual(current, "tables", byTable(_ -> true, SchemaProjection::virtualTableRows)),
+                virtual(current, "columns", byTable(_ -> true, SchemaProjection::columnRows)));
     }
 
-    private static VirtualTable stored(Supplier<Schema> current, String name, KeyspaceRows rows) {
-        TableSchema table = SystemSchema.definition(SchemaNames.SYSTEM_SCHEMA, name);
-        return new Projection(table, current, keyspace -> !keyspace.isVirtual(), rows);
+    private static BiConsumer<KeyspaceSchema, VirtualRows> byTable(
+            Predicate<TableSchema> hasRows, BiConsumer<TableSchema, VirtualRows> source) {
+        return (keyspace, rows) -> rows.groups(keyspace.tables(), hasRows, source);
     }
 
-    private static VirtualTable virtual(Supplier<Schema> current, String name, KeyspaceRows rows) {
-        TableSchema table = SystemSchema.definition(SchemaNames.SYSTEM_VIRTUAL_SCHEMA, name);
-        return new Projection(table, current, KeyspaceSchema::isVirtual, rows);
+    private static VirtualTable stored(
+            Supplier<Schema> current, String name, BiConsumer<KeyspaceSchema, VirtualRows> source) {
+        return ComputedTable.of(
+                SystemSchema.definition(SchemaNames.SYSTEM_SCHEMA, name),
+                rows -> rows.groups(current.get().keyspaces(), it -> !it.isVirtual(), source));
+    }
+
+    private static VirtualTable virtual(
+            Supplier<Schema> current, String name, BiConsumer<KeyspaceSchema, VirtualRows> source) {
+        return ComputedTable.of(
+                SystemSchema.definition(SchemaNames.SYSTEM_VIRTUAL_SCHEMA, name),
+                rows -> rows.groups(current.get().keyspaces(), KeyspaceSchema::isVirtual, source));
     }
 
     private static void keyspaceRow(KeyspaceSchema keyspace, VirtualRows rows) {
@@ -114,38 +94,35 @@ final class SchemaProjection {
         rows.add().text("keyspace_name", keyspace.name());
     }
 
-    private static void virtualTableRows(KeyspaceSchema keyspace, VirtualRows rows) {
-        for (TableSchema shown : keyspace.tables().values()) {
-            rows.add()
-                    .text("keyspace_name", keyspace.name())
-                    .text("table_name", shown.name())
-                    .text("comment", shown.options().comment());
-        }
+    private static void virtualTableRows(TableSchema shown, VirtualRows rows) {
+        rows.add()
+                .text("keyspace_name", shown.keyspace())
+                .text("table_name", shown.name())
+                .text("comment", shown.options().comment());
     }
 
-    private static void tableRows(KeyspaceSchema keyspace, VirtualRows rows) {
-        for (TableSchema shown : keyspace.tables().values()) {
-            if (!shown.isView()) {
-                VirtualRow row = rows.add().text("table_name", shown.name());
-                row.set("flags", Wire.texts(flags(shown)));
-                setOptions(row, shown);
-            }
-        }
+    private static void tableRows(TableSchema shown, VirtualRows rows) {
+        VirtualRow row = rows.add().text("table_name", shown.name());
+        row.set("flags", Wire.texts(flags(shown)));
+        setOptions(row, shown);
     }
 
-    private static void viewRows(KeyspaceSchema keyspace, VirtualRows rows) {
-        for (TableSchema shown : keyspace.tables().values()) {
-            ViewSchema view = shown.view();
-            TableSchema base = view == null ? null : keyspace.table(view.baseName());
-            if (view != null && base != null) {
-                VirtualRow row = rows.add().text("view_name", shown.name());
-                row.set("base_table_id", Wire.uuid(base.id()))
-                        .text("base_table_name", base.name())
-                        .set("include_all_columns", Wire.bool(view.includesAllColumns()))
-                        .text("where_clause", view.whereClause(base));
-                setOptions(row, shown);
-            }
-        }
+    private static void viewRows(KeyspaceSchema keyspace, VirtualRows views) {
+        views.groups(
+                keyspace.tables(),
+                TableSchema::isView,
+                (shown, rows) -> {
+                    ViewSchema view = shown.view();
+                    TableSchema base = view == null ? null : keyspace.table(view.baseName());
+                    if (view != null && base != null) {
+                        VirtualRow row = rows.add().text("view_name", shown.name());
+                        row.set("base_table_id", Wire.uuid(base.id()))
+                                .text("base_table_name", base.name())
+                                .set("include_all_columns", Wire.bool(view.includesAllColumns()))
+                                .text("where_clause", view.whereClause(base));
+                        setOptions(row, shown);
+                    }
+                });
     }
 
     /// Columns that are null where the option has its default are so in Cassandra.
@@ -221,21 +198,17 @@ final class SchemaProjection {
         return flags;
     }
 
-    private static void columnRows(KeyspaceSchema keyspace, VirtualRows rows) {
-        for (TableSchema shown : keyspace.tables().values()) {
-            TreeMap<String, ColumnSchema> columns = new TreeMap<>(SchemaNames.BYTE_ORDER);
-            shown.columns().forEach(column -> columns.put(column.name(), column));
-            for (ColumnSchema column : columns.values()) {
-                rows.add()
-                        .text("keyspace_name", keyspace.name())
-                        .text("table_name", shown.name())
-                        .text("column_name", column.name())
-                        .text("clustering_order", order(column))
-                        .set("column_name_bytes", Wire.text(column.name()))
-                        .text("kind", column.kind().schemaName())
-                        .set("position", Wire.int32(column.position()))
-                        .text("type", column.type().cqlName());
-            }
+    private static void columnRows(TableSchema shown, VirtualRows rows) {
+        for (ColumnSchema column : shown.columns()) {
+            rows.add()
+                    .text("keyspace_name", shown.keyspace())
+                    .text("table_name", shown.name())
+                    .text("column_name", column.name())
+                    .text("clustering_order", order(column))
+                    .set("column_name_bytes", Wire.text(column.name()))
+                    .text("kind", column.kind().schemaName())
+                    .set("position", Wire.int32(column.position()))
+                    .text("type", column.type().cqlName());
         }
     }
 
@@ -246,50 +219,42 @@ final class SchemaProjection {
         return column.descending() ? "desc" : "asc";
     }
 
-    private static void droppedColumnRows(KeyspaceSchema keyspace, VirtualRows rows) {
-        for (TableSchema shown : keyspace.tables().values()) {
-            TreeMap<String, DroppedColumn> dropped = new TreeMap<>(SchemaNames.BYTE_ORDER);
-            dropped.putAll(shown.dropped());
-            dropped.values().removeIf(restored -> restored.droppedMicros() == DroppedCells.NOTHING);
-            for (DroppedColumn column : dropped.values()) {
-                long millis = Math.floorDiv(column.droppedMicros(), MICROS_PER_MILLI);
-                rows.add()
-                        .text("keyspace_name", keyspace.name())
-                        .text("table_name", shown.name())
-                        .text("column_name", column.name())
-                        .set("dropped_time", Wire.int64(millis))
-                        .text("kind", column.kind().schemaName())
-                        .text("type", column.type().cqlName());
-            }
-        }
-    }
-
-    private static void indexRows(KeyspaceSchema keyspace, VirtualRows rows) {
-        for (TableSchema shown : keyspace.tables().values()) {
-            TreeMap<String, IndexSchema> indexes = new TreeMap<>(SchemaNames.BYTE_ORDER);
-            indexes.putAll(shown.indexes());
-            for (IndexSchema index : indexes.values()) {
-                TreeMap<String, String> options = new TreeMap<>(index.options());
-                options.put(IndexTarget.OPTION, index.target());
-                rows.add()
-                        .text("keyspace_name", keyspace.name())
-                        .text("table_name", shown.name())
-                        .text("index_name", index.name())
-                        .text("kind", index.kind().name())
-                        .set("options", Wire.textMap(options));
-            }
-        }
-    }
-
-    private static void typeRows(KeyspaceSchema keyspace, VirtualRows rows) {
-        for (UserType type : keyspace.types().values()) {
+    private static void droppedColumnRows(TableSchema shown, VirtualRows rows) {
+        TreeMap<String, DroppedColumn> dropped = new TreeMap<>(SchemaNames.BYTE_ORDER);
+        dropped.putAll(shown.dropped());
+        dropped.values().removeIf(restored -> restored.droppedMicros() == DroppedCells.NOTHING);
+        for (DroppedColumn column : dropped.values()) {
+            long millis = Math.floorDiv(column.droppedMicros(), MICROS_PER_MILLI);
             rows.add()
-                    .text("keyspace_name", keyspace.name())
-                    .text("type_name", type.name())
-                    .set("field_names", Wire.texts(type.fieldNames()))
-                    .set(
-                            "field_types",
-                            Wire.texts(type.fieldTypes().stream().map(CqlType::cqlName).toList()));
+                    .text("keyspace_name", shown.keyspace())
+                    .text("table_name", shown.name())
+                    .text("column_name", column.name())
+                    .set("dropped_time", Wire.int64(millis))
+                    .text("kind", column.kind().schemaName())
+                    .text("type", column.type().cqlName());
         }
+    }
+
+    private static void indexRows(TableSchema shown, VirtualRows rows) {
+        for (IndexSchema index : shown.indexes().values()) {
+            TreeMap<String, String> options = new TreeMap<>(index.options());
+            options.put(IndexTarget.OPTION, index.target());
+            rows.add()
+                    .text("keyspace_name", shown.keyspace())
+                    .text("table_name", shown.name())
+                    .text("index_name", index.name())
+                    .text("kind", index.kind().name())
+                    .set("options", Wire.textMap(options));
+        }
+    }
+
+    private static void typeRow(UserType type, VirtualRows rows) {
+        rows.add()
+                .text("keyspace_name", type.keyspace())
+                .text("type_name", type.name())
+                .set("field_names", Wire.texts(type.fieldNames()))
+                .set(
+                        "field_types",
+                        Wire.texts(type.fieldTypes().stream().map(CqlType::cqlName).toList()));
     }
 }

@@ -7,9 +7,7 @@ import io.helenus.engine.util.statements.StatementCounters;
 import io.helenus.engine.util.statements.StatementRow;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /// `system_views.statements`: the cost of each role's statements. Every role may read its own rows.
 public final class StatementsTable implements VirtualTable {
@@ -49,31 +47,17 @@ public final class StatementsTable implements VirtualTable {
         return true;
     }
 
-    @Override
-    public void rows(RowConsumer consumer) {
-        send(_ -> true, consumer);
-    }
-
     /// The permission for the admin routes also opens the table, so that both show the same.
     @Override
-    public void rowsFor(
-            @Nullable String role,
-            boolean mayMonitor,
-            Predicate<TableSchema> mayReadKeys,
-            RowConsumer consumer) {
-        boolean showsAll = mayReadKeys.test(SCHEMA) || mayMonitor;
-        String own = Objects.requireNonNullElse(role, StatementRow.ANONYMOUS);
-        send(row -> showsAll || row.role().equals(own), consumer);
-    }
-
-    private void send(Predicate<StatementRow> isShown, RowConsumer consumer) {
-        VirtualRows all = new VirtualRows(SCHEMA);
+    public void addRows(VirtualRows all) {
+        VirtualQuery.Viewer viewer = all.viewer();
+        boolean showsAll = viewer.mayReadKeys().test(SCHEMA) || viewer.mayMonitor();
+        String own = Objects.requireNonNullElse(viewer.role(), StatementRow.ANONYMOUS);
         for (StatementRow row : rows.get()) {
-            if (isShown.test(row)) {
+            if (showsAll || row.role().equals(own)) {
                 write(row, all.add());
             }
         }
-        all.sort().sendTo(consumer);
     }
 
     private static void write(StatementRow row, VirtualRow out) {

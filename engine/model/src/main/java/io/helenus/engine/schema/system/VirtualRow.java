@@ -3,7 +3,6 @@ package io.helenus.engine.schema.system;
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.types.value.Wire;
-import io.helenus.sstable.model.ByteWriter;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -12,7 +11,6 @@ import org.jspecify.annotations.Nullable;
 public final class VirtualRow {
     private final TableSchema table;
     private final byte[] @Nullable [] values;
-    private byte @Nullable [] key; // the serialised partition key, once the row is compared
 
     VirtualRow(TableSchema table) {
         this.table = table;
@@ -36,31 +34,6 @@ public final class VirtualRow {
 
     public VirtualRow time(String column, @Nullable Instant value) {
         return set(column, value == null ? null : Wire.int64(value.toEpochMilli()));
-    }
-
-    /// Compares by token, partition key and clustering. All key columns must be set.
-    int compareKeys(VirtualRow other) {
-        int order = SchemaProjection.byToken(key(), other.key());
-        for (int i = 0; order == 0 && i < table.clustering().size(); i++) {
-            int at = table.partitionKey().size() + i;
-            order = table.clustering().get(i).type().compare(values[at], other.values[at]);
-        }
-        return order;
-    }
-
-    private byte[] key() {
-        int parts = table.partitionKey().size();
-        if (parts == 1) {
-            return values[0];
-        }
-        if (key == null) {
-            ByteWriter out = new ByteWriter();
-            for (int i = 0; i < parts; i++) {
-                out.writeShort(values[i].length).writeBytes(values[i]).writeByte(0);
-            }
-            key = out.toArray();
-        }
-        return key;
     }
 
     byte[] @Nullable [] values() {

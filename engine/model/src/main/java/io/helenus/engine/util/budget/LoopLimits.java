@@ -23,6 +23,9 @@ public final class LoopLimits {
     /// Rows that a `SELECT` scans, and entries that an LWT reads.
     public static final int ROWS = 256;
 
+    /// Rows and groups of a virtual table that a `SELECT` computes, plus those that it visits.
+    public static final int VIRTUAL_ENTRIES = 2 * ROWS;
+
     /// Statements of a conditional batch.
     public static final int BATCH_STATEMENTS = 64;
 

@@ -31,8 +31,8 @@ final class ComputedTableTest {
     void rowsAreSortedByTheTokenOfTheCompositeKeyAndThenByClustering() {
         List<Long> tokens = new ArrayList<>();
         List<Integer> clustering = new ArrayList<>();
-        ComputedTable.of(TABLE, ComputedTableTest::addRows)
-                .rows(values -> {
+        AllRows.of(ComputedTable.of(TABLE, ComputedTableTest::addRows))
+                .forEach(values -> {
                     byte[] key = {0, 1, 'x', 0, 0, 1, values[1][0], 0};
                     tokens.add(Murmur3Token.of(key, 0, key.length));
                     clustering.add(ByteBuffer.wrap(values[2]).getInt());

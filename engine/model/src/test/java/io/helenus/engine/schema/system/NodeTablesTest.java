@@ -43,14 +43,15 @@ final class NodeTablesTest {
 
     private static List<String> show(VirtualTable table) {
         List<String> rows = new ArrayList<>();
-        table.rows(values -> {
-            List<String> shown = new ArrayList<>();
-            for (ColumnSchema column : table.schema().columns()) {
-                int at = table.schema().columns().indexOf(column);
-                shown.add(column.name() + "=" + TestValues.show(column.type(), values[at]));
-            }
-            rows.add(String.join(" ", shown));
-        });
+        AllRows.of(table)
+                .forEach(values -> {
+                    List<String> shown = new ArrayList<>();
+                    for (ColumnSchema column : table.schema().columns()) {
+                        int at = table.schema().columns().indexOf(column);
+                        shown.add(column.name() + "=" + TestValues.show(column.type(), values[at]));
+                    }
+                    rows.add(String.join(" ", shown));
+                });
         return rows;
     }
 

@@ -112,7 +112,7 @@ public final class NodeStatistics implements NodeService {
     public List<VirtualTable> virtualTables() {
         List<VirtualTable> tables = new ArrayList<>(NodeViews.tables(views));
         tables.add(QueriesTable.of(this::nativeServer));
-        tables.addAll(TableMetricViews.tables(node.storage(), metrics));
+        tables.addAll(TableMetricViews.tables(node.schemas()::current, node.storage(), metrics));
         tables.add(MetricsTable.of(metrics.registry()));
         tables.addAll(hotPartitions.virtualTables());
         return tables;

@@ -97,13 +97,12 @@ public final class LocalNode {
         TableEstimates estimates =
                 new TableEstimates(
                         node.storage(),
-                        node.schemas()::current,
                         node.cluster()::current,
                         node.schemas().hostId(),
                         options.settings().dataCenter());
         List<VirtualTable> tables =
                 new ArrayList<>(NodeTables.tables(constants, this::info, cluster::peers));
-        tables.addAll(EstimateTables.tables(estimates::rows));
+        tables.addAll(EstimateTables.tables(node.schemas()::current, estimates::current));
         return tables;
     }
 

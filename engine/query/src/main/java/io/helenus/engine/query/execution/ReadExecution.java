@@ -18,8 +18,10 @@ import io.helenus.engine.query.SchemaAuthority;
 import io.helenus.engine.query.SharedReads;
 import io.helenus.engine.query.access.DataPermissions;
 import io.helenus.engine.query.changefeed.ChangeQueries;
+import io.helenus.engine.query.select.PausedScans;
 import io.helenus.engine.query.select.SelectPlan;
 import io.helenus.engine.query.select.SuspendedRead;
+import io.helenus.engine.query.select.VirtualRead;
 import io.helenus.engine.query.statement.Statement;
 import io.helenus.engine.replication.Coordinator;
 import io.helenus.engine.replication.CoordinatorComponents;
@@ -33,6 +35,7 @@ import io.helenus.engine.replication.replica.protocol.ReplicaFormatException;
 import io.helenus.engine.replication.request.CoordinatorEnvironment;
 import io.helenus.engine.replication.transaction.PartitionRead;
 import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.schema.system.VirtualQuery;
 import io.helenus.engine.util.budget.LoopLimits;
 import io.helenus.engine.util.clock.WallClock;
 import io.helenus.engine.util.metrics.PartitionOperation;
@@ -72,6 +75,7 @@ public final class ReadExecution {
     private final WriteClock clock;
     private final RequestMeter meter;
     private final PartitionAdmission partitions;
+    private final PausedScans pausedScans = new PausedScans();
 
     public ReadExecution(
             SchemaAuthority schemas,
@@ -458,16 +462,13 @@ public final class ReadExecution {
         worker.startEvaluation(request, values, begun);
         boolean mayMonitor =
                 authorizer.allows(client.principal(), Permission.SELECT, Resource.ALL_MBEANS);
+        var viewer =
+                new VirtualQuery.Viewer(
+                        client.role(), mayMonitor, table -> mayReadKeys(client, table));
         worker.select.executeVirtual(
                 read.plan(),
                 request,
-                sink ->
-                        read.table()
-                                .rowsFor(
-                                        client.role(),
-                                        mayMonitor,
-                                        table -> mayReadKeys(client, table),
-                                        sink::row),
+                new VirtualRead(read.table(), viewer, pausedScans, begun),
                 body);
         meter.virtualRead(worker, request, begun);
         return Outcome.DONE;

@@ -403,17 +403,16 @@ public final class SelectExecution {
         return Objects.requireNonNull(stale).countNearerThan(page.sorted().lastKey());
     }
 
-    /// Executes a plan over a virtual table. Its rows are computed even if few are selected, so an event loop limits their
-    /// number.
+    /// Executes a plan over a virtual table. An event loop limits the rows that it computes.
     ///
     /// @throws RestartException if it takes more, and this is an event loop
     public void executeVirtual(
-            SelectPlan selectPlan, Request request, VirtualRows computed, ByteWriter body) {
+            SelectPlan selectPlan, Request request, VirtualRead read, ByteWriter body) {
         start(selectPlan, request);
         bindValues(selectPlan, request);
         try {
             new VirtualScan(selectPlan, workspace, values, page)
-                    .run(computed, request.mayBlock() ? Integer.MAX_VALUE : LoopLimits.ROWS);
+                    .run(read, request.mayBlock() ? Integer.MAX_VALUE : LoopLimits.VIRTUAL_ENTRIES);
         } catch (ReadLimitException e) {
             throw guard.failure(selectPlan, request, rows.partition());
         }

@@ -1,35 +1,44 @@
 package io.helenus.engine.query.select;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.helenus.engine.query.PartitionKeys;
 import io.helenus.engine.query.plan.Workspace;
 import io.helenus.engine.query.selector.ComputedRow;
 import io.helenus.engine.replication.read.PositionRange;
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.schema.TableSchema;
-import io.helenus.gossip.ring.Murmur3Token;
+import io.helenus.engine.schema.system.VirtualKey;
+import io.helenus.engine.schema.system.VirtualListing;
+import io.helenus.engine.schema.system.VirtualQuery;
+import io.helenus.engine.util.budget.LoopLimits;
 import io.helenus.gossip.ring.TokenRange;
 import io.helenus.sstable.model.ByteWriter;
-import io.helenus.sstable.model.RestartException;
 import io.helenus.sstable.model.RowKeys;
-import java.util.ArrayDeque;
 import java.util.Arrays;
-import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// Executes one SELECT over the rows of a virtual table, checking the key restrictions row by row. A page is identified
-/// by the number of preceding rows. Single-use; not thread-safe.
-final class VirtualScan {
+/// Executes one page of a SELECT over a virtual table. It passes the key restrictions to the table, and continues after the last key
+/// of the previous page. Single-use; not thread-safe.
+final class VirtualScan implements VirtualListing.Visitor {
     private final SelectPlan plan;
     private final Workspace workspace;
     private final SelectValues values;
     private final PageWriter page;
     private final TableSchema table;
     private final int[] columnOfFetched;
-    private final @Nullable List<byte[]> keys;
+    private final @Nullable SortedSet<byte[]> keys;
     private final @Nullable TokenRange tokens;
     private final List<PositionRange> ranges;
     private byte[] partition = {};
+    private int scanId;
     private int seen;
 
     VirtualScan(SelectPlan plan, Workspace workspace, SelectValues values, PageWriter page) {
@@ -43,121 +52,127 @@ final class VirtualScan {
             columnOfFetched[i] = table.columns().indexOf(plan.fetched().get(i));
         }
         var partitions = plan.where().partitions();
-        keys = partitions.isKeys() ? partitions.keys(workspace.evaluation) : null;
+        keys = partitions.isKeys() ? sorted(partitions.keys(workspace.evaluation)) : null;
         tokens = partitions.isKeys() ? TokenRange.ALL : partitions.tokens(workspace.evaluation);
         ranges = plan.where().clustering().ranges(workspace.evaluation);
     }
 
-    /// @param max rows that may be looked at here
-    void run(VirtualRows rows, int max) {
-        PagingState resumed =
-                values.resumed(); // its key index is the number of rows that were looked at
-        int skip = resumed == null ? 0 : resumed.keyIndex();
+    private static SortedSet<byte[]> sorted(List<byte[]> keys) {
+        SortedSet<byte[]> sorted = new TreeSet<>(Arrays::compareUnsigned);
+        sorted.addAll(keys);
+        return sorted;
+    }
+
+    /// @param max the rows and groups that may be computed or visited on this thread
+    void run(VirtualRead read, int max) {
+        PagingState resumed = values.resumed();
+        VirtualKey from = null;
+        scanId = resumed == null ? (int) read.nowMicros() & Integer.MAX_VALUE : resumed.keyIndex();
         if (resumed != null) {
             int start = RowKeys.PARTITION_KEY_OFFSET;
             partition = Arrays.copyOfRange(resumed.lastKey(), start, resumed.partitionLength());
+            from = new VirtualKey(partition, resumed.position(plan.reversed()));
             page.startPartition(resumed.leftInPartition());
         }
-        VirtualRows ordered = plan.reversed() ? sink -> reverse(rows, max, sink) : rows;
-        ordered.forEach(row -> {
-            seen++;
-            if (seen > max) {
-                throw RestartException.WORK;
+        VirtualQuery query = new VirtualQuery(names(), plan.reversed(), read.viewer());
+        var key = new PausedScans.Key(scanId, table.id(), query);
+        PausedScans.Scan paused =
+                resumed == null ? null : read.paused().take(key, read.nowMicros());
+        PausedScans.Scan scan =
+                paused != null
+                        ? paused
+                        : new PausedScans.Scan(
+                                new VirtualListing(read.table(), query), read.nowMicros());
+        boolean continues = paused != null; // also if this attempt restarts on another thread
+        try {
+            boolean hasEnded = scan.listing().walk(from, max, this);
+            continues = !hasEnded && scan.listing().work() > LoopLimits.ROWS;
+        } finally {
+            if (continues) {
+                read.paused().put(key, scan);
             }
-            if (seen > skip) {
-                offer(row);
-            }
-            return !page.isDone();
-        });
-    }
-
-    /// Passes on the rows of each partition in reverse clustering order.
-    private void reverse(VirtualRows rows, int max, VirtualRows.Sink sink) {
-        Deque<Row> held = new ArrayDeque<>();
-        rows.forEach(row -> {
-            if (!held.isEmpty()
-                    && !Arrays.equals(partitionKey(row), partitionKey(held.element().rowValues))) {
-                drain(held, sink);
-            }
-            if (seen + held.size() >= max) {
-                throw RestartException.WORK;
-            }
-            held.push(new Row(row.clone()));
-            return !page.isDone();
-        });
-        drain(held, sink);
-    }
-
-    private void drain(Deque<Row> held, VirtualRows.Sink sink) {
-        boolean wantsMore = !page.isDone();
-        while (wantsMore && !held.isEmpty()) {
-            wantsMore = sink.row(held.pop().rowValues);
         }
-        held.clear();
     }
 
-    private void offer(byte[] @Nullable [] rowValues) {
-        byte[] key = partitionKey(rowValues);
-        if (!Arrays.equals(key, partition)) {
-            partition = key;
+    /// See [VirtualQuery#names].
+    private Map<String, Set<String>> names() {
+        Map<String, Set<String>> names = new HashMap<>();
+        int parts = table.partitionKey().size();
+        for (int i = 0; keys != null && i < parts; i++) {
+            Set<String> texts = new HashSet<>();
+            for (byte[] key : keys) {
+                int at = PartitionKeys.valueOffset(key, 0, i, parts);
+                texts.add(
+                        new String(
+                                key,
+                                at,
+                                PartitionKeys.valueLength(key, at, key.length, parts),
+                                UTF_8));
+            }
+            names.put(table.partitionKey().get(i).name(), texts);
+        }
+        // A range has one value of a column if both its bounds begin with that component.
+        int[] offsets = new int[ranges.size()];
+        for (ColumnSchema column : table.clustering()) {
+            Set<String> texts = new HashSet<>();
+            for (int i = 0; i < offsets.length; i++) {
+                byte[] start = ranges.get(i).start();
+                int common = Arrays.mismatch(start, ranges.get(i).end());
+                ByteWriter value = new ByteWriter(32);
+                if (offsets[i] >= common) {
+                    return names;
+                }
+                offsets[i] = column.type().decodeKey(start, offsets[i], column.descending(), value);
+                if (offsets[i] > common) {
+                    return names;
+                }
+                texts.add(new String(value.array(), 0, value.length(), UTF_8));
+            }
+            names.put(column.name(), texts);
+        }
+        return names;
+    }
+
+    @Override
+    public boolean selects(VirtualKey key) {
+        if (keys != null
+                ? !keys.contains(key.partition())
+                : tokens == null || !tokens.contains(key.token())) {
+            return false;
+        }
+        // A sorted page must number the same rows each time.
+        boolean isDone = plan.distinct() || !plan.sorted() && page.isPartitionDone();
+        if (isDone && Arrays.equals(key.partition(), partition)) {
+            return false;
+        }
+        byte[] prefix = key.position();
+        int found = PositionRange.search(ranges, prefix, 0, prefix.length);
+        int next = -found - 1;
+        return found >= 0 || next < ranges.size() && startsWith(ranges.get(next).start(), prefix);
+    }
+
+    private static boolean startsWith(byte[] position, byte[] prefix) {
+        return RowKeys.startsWith(position, 0, position.length, prefix, 0, prefix.length);
+    }
+
+    @Override
+    public boolean row(VirtualKey key, byte[] @Nullable [] rowValues) {
+        if (!Arrays.equals(key.partition(), partition)) {
+            partition = key.partition();
             page.endPartition();
             page.startPartition(values.perPartitionLimit());
-        } else if (plan.distinct()) {
-            return;
-        }
-        byte[] position = position(rowValues);
-        if (!isWanted(key, position)) {
-            return;
         }
         int mark = workspace.evaluation.arena().length();
         Row row = new Row(rowValues);
-        if (!values.accepts(plan, row)) {
-            return;
+        if (values.accepts(plan, row)) {
+            ByteWriter rowKey = new ByteWriter();
+            RowKeys.writePartition(rowKey, key.token(), partition, 0, partition.length);
+            rowKey.writeBytes(key.position());
+            // A sorted page breaks ties by the key index, and reads all rows again for the next.
+            page.take(row, rowKey.array(), 0, rowKey.length(), plan.sorted() ? ++seen : scanId);
         }
-        ByteWriter rowKey = new ByteWriter();
-        RowKeys.writePartition(rowKey, Murmur3Token.of(key, 0, key.length), key, 0, key.length);
-        rowKey.writeBytes(position, 0, position.length);
-        page.take(row, rowKey.array(), 0, rowKey.length(), seen);
         workspace.evaluation.arena().setLength(mark);
-    }
-
-    private byte[] partitionKey(byte[] @Nullable [] rowValues) {
-        ByteWriter key = new ByteWriter();
-        int columns = table.partitionKey().size();
-        for (int i = 0; i < columns; i++) {
-            byte[] value = rowValues[i];
-            PartitionKeys.append(key, value, 0, value.length, columns);
-        }
-        return key.toArray();
-    }
-
-    /// What comes after the partition in the row's key.
-    private byte[] position(byte[] @Nullable [] rowValues) {
-        ByteWriter position = new ByteWriter();
-        int at = table.partitionKey().size();
-        for (ColumnSchema column : table.clustering()) {
-            byte[] value = rowValues[at++];
-            int length = value == null ? -1 : value.length;
-            column.type().encodeKey(value, 0, length, column.descending(), position);
-        }
-        return position.writeByte(RowKeys.ROW_END).toArray();
-    }
-
-    private boolean isWanted(byte[] key, byte[] position) {
-        if (keys != null) {
-            if (keys.stream().noneMatch(wanted -> Arrays.equals(wanted, key))) {
-                return false;
-            }
-        } else {
-            long token = Murmur3Token.of(key, 0, key.length);
-            if (tokens == null || !tokens.contains(token)) {
-                return false;
-            }
-        }
-        if (plan.where().clustering().isEmpty()) {
-            return true;
-        }
-        return PositionRange.search(ranges, position, 0, position.length) >= 0;
+        return !page.isDone();
     }
 
     private final class Row extends ComputedRow {

@@ -38,7 +38,8 @@
 /// |                   |          | the two has to be the same                                   |
 /// | rows left         | i32      | of LIMIT                                                     |
 /// | left in partition | i32      | of PER PARTITION LIMIT, in the partition of the last row     |
-/// | key index         | i32      | index of the last row's key in the IN list                   |
+/// | key index         | i32      | index of the last row's key in the IN list; for a virtual    |
+/// |                   |          | table, the id of the scan in `PausedScans`                   |
 /// | last key          | u32 n, n | row key of the last row; after one of a partition alone `60` |
 /// |                   |          | instead of its position; after a group a bound behind it     |
 /// | checksum          | u32      | CRC32C of all before                                         |

@@ -16,6 +16,7 @@ import io.helenus.engine.schema.SchemaTransformation;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.schema.TestValues;
 import io.helenus.engine.schema.describe.DescribeResult;
+import io.helenus.engine.schema.system.AllRows;
 import io.helenus.engine.schema.system.SystemSchema;
 import io.helenus.engine.schema.system.VirtualTable;
 import io.helenus.engine.schema.system.VirtualTables;
@@ -158,21 +159,22 @@ public final class DdlSession {
             }
         }
         List<String> lines = new ArrayList<>();
-        virtual.rows(values -> {
-            Matcher equals = EQUALS.matcher(where == null ? "" : where);
-            while (equals.find()) {
-                int at = table.columns().indexOf(TestValues.column(table, equals.group(1)));
-                if (!TestValues.text(values[at]).equals(equals.group(2))) {
-                    return;
-                }
-            }
-            List<String> shown = new ArrayList<>();
-            for (ColumnSchema column : selected) {
-                byte[] value = values[table.columns().indexOf(column)];
-                shown.add(TestValues.show(column.type(), value));
-            }
-            lines.add("ROW " + String.join(" | ", shown));
-        });
+        AllRows.of(virtual)
+                .forEach(values -> {
+                    Matcher equals = EQUALS.matcher(where == null ? "" : where);
+                    while (equals.find()) {
+                        int at = table.columns().indexOf(TestValues.column(table, equals.group(1)));
+                        if (!TestValues.text(values[at]).equals(equals.group(2))) {
+                            return;
+                        }
+                    }
+                    List<String> shown = new ArrayList<>();
+                    for (ColumnSchema column : selected) {
+                        byte[] value = values[table.columns().indexOf(column)];
+                        shown.add(TestValues.show(column.type(), value));
+                    }
+                    lines.add("ROW " + String.join(" | ", shown));
+                });
         return lines.isEmpty() ? List.of("NO ROWS") : lines;
     }
 }

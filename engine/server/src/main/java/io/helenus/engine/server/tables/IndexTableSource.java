@@ -14,9 +14,11 @@ import io.helenus.engine.storage.index.TableIndexes;
 import io.helenus.engine.storage.index.format.ColumnIndex;
 import io.helenus.engine.types.value.TimeUuid;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
-import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /// Supplies the rows of the virtual tables that describe secondary indexes. Any thread.
@@ -35,7 +37,7 @@ public final class IndexTableSource {
         return List.of(
                 BuiltIndexesTable.of(schema, this::isBuilt),
                 ComputedTable.of(AttachedIndexesTable.SCHEMA, this::addIndexes),
-                ComputedTable.of(IndexFilesTable.SCHEMA, this::addFiles));
+                ComputedTable.of(IndexFilesTable.SCHEMA, this::addFiles).blocking());
     }
 
     /// Builds under way, as `sstable_tasks` shows them. Each has the id of its table, if that is one of a time.
@@ -70,13 +72,15 @@ public final class IndexTableSource {
                 : new UUID(TimeUuid.mostSignificant(0), table.getLeastSignificantBits());
     }
 
-    private void addFiles(VirtualRows rows) {
-        forEachAttached((table, index) -> {
-            TableStore store = storage.table(table.id());
-            if (store != null) {
-                IndexFilesTable.write(table, index, store, rows);
-            }
-        });
+    private void addFiles(VirtualRows all) {
+        forEachAttached(
+                all,
+                (table, index, rows) -> {
+                    TableStore store = storage.table(table.id());
+                    if (store != null) {
+                        IndexFilesTable.write(table, index, store, rows);
+                    }
+                });
     }
 
     private boolean isBuilt(TableSchema table, IndexSchema index) {
@@ -84,22 +88,36 @@ public final class IndexTableSource {
         return store != null && store.indexes().isComplete(index.id());
     }
 
-    private void addIndexes(VirtualRows rows) {
-        forEachAttached((table, index) -> {
-            IndexSchema definition = table.indexes().get(index.name());
-            if (definition != null) {
-                AttachedIndexesTable.write(table, index, isBuilt(table, definition), rows.add());
-            }
-        });
+    private void addIndexes(VirtualRows all) {
+        forEachAttached(
+                all,
+                (table, index, rows) -> {
+                    IndexSchema definition = table.indexes().get(index.name());
+                    if (definition != null) {
+                        AttachedIndexesTable.write(
+                                table, index, isBuilt(table, definition), rows.add());
+                    }
+                });
     }
 
-    private void forEachAttached(BiConsumer<TableSchema, ColumnIndex> action) {
-        for (KeyspaceSchema keyspace : schema.get().keyspaces().values()) {
-            for (TableSchema table : keyspace.tables().values()) {
-                ColumnIndex.of(table).stream()
-                        .filter(ColumnIndex::isStorageAttached)
-                        .forEach(index -> action.accept(table, index));
-            }
-        }
+    private interface IndexRows {
+        void add(TableSchema table, ColumnIndex index, VirtualRows rows);
+    }
+
+    /// For tables whose key begins with the keyspace and the index.
+    private void forEachAttached(VirtualRows all, IndexRows source) {
+        all.groups(
+                schema.get().keyspaces(),
+                (keyspace, indexes) -> {
+                    Map<String, Consumer<VirtualRows>> byName = new HashMap<>();
+                    for (TableSchema table : keyspace.tables().values()) {
+                        for (ColumnIndex index : ColumnIndex.of(table)) {
+                            if (index.isStorageAttached()) {
+                                byName.put(index.name(), rows -> source.add(table, index, rows));
+                            }
+                        }
+                    }
+                    indexes.groups(byName, Consumer::accept);
+                });
     }
 }

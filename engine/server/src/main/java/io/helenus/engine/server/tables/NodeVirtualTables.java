@@ -6,6 +6,7 @@ import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.schema.system.AnnotationTables;
 import io.helenus.engine.schema.system.BackgroundTasksTable;
 import io.helenus.engine.schema.system.CacheKeyTables;
+import io.helenus.engine.schema.system.ComputedTable;
 import io.helenus.engine.schema.system.HotPartitionsTable;
 import io.helenus.engine.schema.system.NodeViews;
 import io.helenus.engine.schema.system.RestoreTables;
@@ -23,21 +24,14 @@ public final class NodeVirtualTables {
     /// @param contributed the tables of the services; each replaces the empty table with its id
     public static VirtualTables of(Supplier<Schema> schema, List<VirtualTable> contributed) {
         List<VirtualTable> tables = new ArrayList<>();
-        CacheKeyTables.definitions().forEach(table -> tables.add(new EmptyTable(table)));
+        CacheKeyTables.definitions().forEach(table -> tables.add(ComputedTable.of(table, _ -> {})));
         // Nobody writes these, but for those of traces once there is one: see StoredTables.
         schema.get().keyspaces().values().stream()
                 .filter(keyspace -> SchemaNames.isReplicatedSystem(keyspace.name()))
                 .flatMap(keyspace -> keyspace.tables().values().stream())
-                .forEach(table -> tables.add(new EmptyTable(table)));
+                .forEach(table -> tables.add(ComputedTable.of(table, _ -> {})));
         tables.addAll(contributed);
         return new VirtualTables(schema, tables);
-    }
-
-    private record EmptyTable(TableSchema schema) implements VirtualTable {
-        @Override
-        public void rows(RowConsumer consumer) {
-            // There are none.
-        }
     }
 
     /// The definitions of the tables in `system_views`.

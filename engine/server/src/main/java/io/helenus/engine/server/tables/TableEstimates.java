@@ -2,8 +2,7 @@ package io.helenus.engine.server.tables;
 
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.schema.ReplicationGroup;
-import io.helenus.engine.schema.Schema;
-import io.helenus.engine.schema.SchemaNames;
+import io.helenus.engine.schema.ReplicationParams;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.schema.system.EstimateTables;
 import io.helenus.engine.schema.system.EstimateTables.RangeType;
@@ -17,7 +16,9 @@ import io.helenus.gossip.ring.Ring;
 import io.helenus.gossip.ring.TokenRange;
 import io.helenus.sstable.file.SSTableMetadata;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -30,7 +31,6 @@ import org.jspecify.annotations.Nullable;
 /// @param cluster null before the node is in one
 public record TableEstimates(
         StorageEngine storage,
-        Supplier<Schema> schema,
         Supplier<@Nullable ClusterState> cluster,
         UUID self,
         String datacenter) {
@@ -61,29 +61,34 @@ public record TableEstimates(
         }
     }
 
-    public List<EstimateTables.Row> rows() {
+    /// The token ranges of this node under one replication.
+    private record Ranges(List<TokenRange> held, List<TokenRange> primary) {}
+
+    /// The estimates on the current ring.
+    public EstimateTables.Estimates current() {
         ClusterState state = cluster.get();
-        List<EstimateTables.Row> rows = new ArrayList<>();
         if (state == null) {
-            return rows;
+            return (_, _) -> List.of();
         }
         Ring ring = state.ring();
         List<TokenRange> local = unwrapped(ring.inDataCenter(datacenter).rangesOf(self));
-        for (ReplicationGroup group : schema.get().groups()) {
-            String keyspace = group.keyspace().name();
-            if (SchemaNames.isLocalSystem(keyspace) || SchemaNames.isVirtualSystem(keyspace)) {
-                continue;
-            }
-            Placement placement = Placement.of(ring, group.replication().onRing());
-            List<TokenRange> held = ranges(placement, replicas -> replicas.contains(self));
-            List<TokenRange> primary = ranges(placement, this::isFirstOf);
-            for (TableSchema table : group.tables()) {
-                List<Spread> spreads = spreads(storage.table(table.id()), held);
-                add(table, RangeType.PRIMARY, primary, spreads, rows);
-                add(table, RangeType.LOCAL_PRIMARY, local, spreads, rows);
-            }
-        }
-        return rows;
+        Map<ReplicationParams, Ranges> known = new HashMap<>();
+        return (keyspace, table) -> {
+            ReplicationParams replication = ReplicationGroup.of(keyspace, table).replication();
+            Ranges ranges = known.computeIfAbsent(replication, _ -> ranges(ring, replication));
+            List<Spread> spreads = spreads(storage.table(table.id()), ranges.held);
+            List<EstimateTables.Row> rows = new ArrayList<>();
+            add(table, RangeType.PRIMARY, ranges.primary, spreads, rows);
+            add(table, RangeType.LOCAL_PRIMARY, local, spreads, rows);
+            return rows;
+        };
+    }
+
+    private Ranges ranges(Ring ring, ReplicationParams replication) {
+        Placement placement = Placement.of(ring, replication.onRing());
+        return new Ranges(
+                ranges(placement, replicas -> replicas.contains(self)),
+                ranges(placement, this::isFirstOf));
     }
 
     private boolean isFirstOf(Replicas replicas) {

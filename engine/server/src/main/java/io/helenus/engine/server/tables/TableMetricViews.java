@@ -4,10 +4,12 @@ import static io.helenus.engine.types.NativeType.BIGINT;
 import static io.helenus.engine.types.NativeType.DOUBLE;
 import static io.helenus.engine.types.NativeType.TEXT;
 
+import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.schema.system.ComputedTable;
 import io.helenus.engine.schema.system.SystemSchema;
 import io.helenus.engine.schema.system.VirtualRow;
+import io.helenus.engine.schema.system.VirtualRows;
 import io.helenus.engine.schema.system.VirtualTable;
 import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.storage.StorageEngine;
@@ -16,7 +18,10 @@ import io.helenus.engine.types.value.Wire;
 import io.helenus.engine.util.metrics.Distribution;
 import io.helenus.engine.util.metrics.Measure;
 import io.helenus.engine.util.metrics.NodeMetrics;
+import java.util.Collection;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
@@ -57,16 +62,18 @@ public final class TableMetricViews {
         return views().stream().map(View::schema).toList();
     }
 
-    public static List<VirtualTable> tables(StorageEngine storage, NodeMetrics metrics) {
-        return views().stream().map(view -> table(view, storage, metrics)).toList();
+    public static List<VirtualTable> tables(
+            Supplier<Schema> schema, StorageEngine storage, NodeMetrics metrics) {
+        return views().stream().map(view -> table(view, schema, storage, metrics)).toList();
     }
 
     /// Blocking, because thousands of tables take too long for an event loop.
-    private static VirtualTable table(View view, StorageEngine storage, NodeMetrics metrics) {
+    private static VirtualTable table(
+            View view, Supplier<Schema> schema, StorageEngine storage, NodeMetrics metrics) {
         return ComputedTable.of(
                         view.schema,
                         rows -> {
-                            for (TableStore store : storage.tables()) {
+                            for (TableStore store : candidates(rows, schema.get(), storage)) {
                                 VirtualRow out =
                                         rows.add()
                                                 .text("keyspace_name", store.name().keyspace())
@@ -75,6 +82,26 @@ public final class TableMetricViews {
                             }
                         })
                 .blocking();
+    }
+
+    /// The tables that a read may select. The schema does not find change logs by name.
+    private static Collection<TableStore> candidates(
+            VirtualRows rows, Schema schema, StorageEngine storage) {
+        Set<String> keyspaces = rows.names("keyspace_name");
+        Set<String> names = rows.names("table_name");
+        if (keyspaces == null || names == null) {
+            return storage.tables();
+        }
+        TableSchema only =
+                keyspaces.size() == 1 && names.size() == 1
+                        ? schema.table(keyspaces.iterator().next(), names.iterator().next())
+                        : null;
+        TableStore store = only == null ? null : storage.table(only.id());
+        return store != null
+                ? List.of(store)
+                : storage.tables().stream()
+                        .filter(it -> names.contains(it.name().table()))
+                        .toList();
     }
 
     private static TableSchema.Builder view(String name) {
