@@ -30,4 +30,4 @@ elif [ "${1:-}" = sweep ]; then
 fi
 exec "$java" @conf/jvm.options -Xmx512m -XX:-UseParallelGC -XX:+UseSerialGC -XX:MaxNewSize=256m -XX:TieredStopAtLevel=1 \
   -Dhelenus.root="$PWD" -Dslf4j.provider=org.slf4j.helpers.NOP_FallbackServiceProvider -Dslf4j.internal.verbosity=ERROR \
-  -cp "$class_path:tools/target/classes" "io.helenus.test.simulation.$program" "$@"
+  -cp "$class_path" "io.helenus.test.simulation.$program" "$@"

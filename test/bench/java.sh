@@ -5,7 +5,7 @@
 # shellcheck disable=SC2016 # for the inner shell
 java=$("$BASH" -c '. tools/bin/helenus; find_java; echo "$java_home/bin/java"') || exit 1
 tools/src/build/recompile.sh "${java%/bin/java}" || exit 1
-class_path=test/target/test-classes:test/kit/target/classes
+class_path=test/target/test-classes:test/kit/target/classes:tools/target/classes
 # A class is looked for in one jar after another: ours come first, and what they need to write files.
 for jar in tools/target/lib/{helenus-*,antlr4-*,lz4-*,zstd-*,jspecify-*,caffeine-*}.jar; do
   class_path=$class_path:$jar

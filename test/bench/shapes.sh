@@ -11,12 +11,13 @@
 #   --profile NAME        of the server named cassandra (latest). Cassandra always uses Paxos v2
 #   --nodes N             of each server: 1 (default) to 3, all of them replicas
 #   --heap SIZE           of each node: 4G, or 1536M with several nodes
+#   --file FILE           adds the shapes of a YAML file; shapes/documents.yaml describes the format
 #   --shapes REGEX        matches whole names; '.*' includes the optional shapes
 #   --warmup SECONDS      before each measurement (3); --cassandra-warmup overrides it for Cassandra
 #   --seconds SECONDS     of each measurement (3); all times may have fractions
 #   --rounds N            (2); 0 only loads the tables
 #   --cache MIB           Helenus's block cache, such as 8. Runs the reads of SSTables, each on a table of about twice that
-#                         size, except for scan-30-rows and ann-4000
+#                         size, except for scan-30-rows, ann-4000 and the tables of --file
 #   --queue KIND          instead of the shapes, passes --jobs (1000000) through one partition, in steps of --batch (20).
 #                         KIND is their deletion: range, slice or rows. By default on three nodes of helenus
 #   --record FILE         appends each round to FILE as JSON, with its latency and the device's syncs and bytes, and checks
@@ -42,9 +43,9 @@ cd "${BASH_SOURCE[0]%/*}/../.."
 . test/bench/side-by-side.sh
 
 servers='' baseline=1.1 profile=latest nodes='' heap='' shapes='' warmup=3 cassandra_warmup='' seconds=3 rounds=2
-cache='' queue='' jobs=1000000 batch=20 serve='' attach='' record=''
+cache='' queue='' jobs=1000000 batch=20 serve='' attach='' record='' file=''
 take_options 'servers baseline profile nodes heap shapes warmup cassandra-warmup seconds rounds cache queue jobs batch first-address' \
-  'serve attach record peer' "$@"
+  'serve attach record file peer' "$@"
 if [ -n "$queue" ]; then usual_servers=helenus usual_nodes=3; else usual_servers=helenus,cassandra usual_nodes=1; fi
 [ -n "$servers$attach" ] || servers=$usual_servers
 nodes=${nodes:-$usual_nodes}
@@ -73,4 +74,4 @@ if [ -n "$serve" ]; then
 fi
 bench_program 512m shapes.ShapesBench --warmup "$warmup" --cassandra-warmup "${cassandra_warmup:-$warmup}" \
   --seconds "$seconds" --rounds "$rounds" --jobs "$jobs" --batch "$batch" --directory "$work" ${record:+--record "$record"} \
-  ${shapes:+--shapes "$shapes"} ${cache:+--cache "$cache"} ${queue:+--queue "$queue"} "${descriptions[@]}"
+  ${file:+--file "$file"} ${shapes:+--shapes "$shapes"} ${cache:+--cache "$cache"} ${queue:+--queue "$queue"} "${descriptions[@]}"

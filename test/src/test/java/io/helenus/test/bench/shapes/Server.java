@@ -80,7 +80,7 @@ final class Server {
     }
 
     /// The driver's own wait relies on gossip, and can end before every Cassandra node has applied the change.
-    private void define(String statement) {
+    void define(String statement) {
         session.execute(statement);
         SimpleStatement version =
                 SimpleStatement.newInstance("SELECT schema_version FROM system.local");

@@ -29,6 +29,9 @@ final class ShapesBench implements Callable<Integer> {
     @Option(names = "--shapes")
     private @Nullable Pattern pattern;
 
+    @Option(names = "--file")
+    private @Nullable Path file;
+
     @Option(names = "--warmup")
     private double warmup;
 
@@ -102,6 +105,9 @@ final class ShapesBench implements Callable<Integer> {
     private void runShapes(List<Server> servers) throws IOException, InterruptedException {
         List<Catalog> catalogs =
                 servers.stream().map(server -> new Catalog(server, tableBytes())).toList();
+        if (file != null) {
+            catalogs.forEach(ShapeFile.read(file)::addTo);
+        }
         List<String> names =
                 catalogs.getFirst().shapes().stream()
                         .filter(this::isSelected)

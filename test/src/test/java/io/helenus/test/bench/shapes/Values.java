@@ -6,6 +6,7 @@ import com.datastax.oss.driver.api.core.cql.BatchableStatement;
 import com.datastax.oss.driver.api.core.data.CqlVector;
 import java.nio.ByteBuffer;
 import java.util.Random;
+import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
@@ -35,6 +36,11 @@ final class Values {
 
     static String word() {
         return Long.toHexString(ThreadLocalRandom.current().nextLong());
+    }
+
+    static UUID uuid() {
+        return new UUID(
+                ThreadLocalRandom.current().nextLong(), ThreadLocalRandom.current().nextLong());
     }
 
     static ByteBuffer bytes(int count) {

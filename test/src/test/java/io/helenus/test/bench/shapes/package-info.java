@@ -4,6 +4,7 @@
 /// | classes | job |
 /// |---|---|
 /// | `RowShapes`, `PartitionShapes`, `IndexShapes`, `MapperShapes`, `HistoryShapes`, `ApplicationShapes`, `SyncShapes` | define the tables and requests, in a `Catalog` |
+/// | `ShapeFile`, `StatementTemplate` | add those of a YAML file |
 /// | `Server`, `Flusher`, `CpuTimes` | the session, flushes and CPU time of one node or cluster |
 /// | `Device` | the syncs and bytes that reach the disk |
 /// | `LoadRun`, `Measurement`, `Scoreboard` | apply the load, measure it, and compare the servers |

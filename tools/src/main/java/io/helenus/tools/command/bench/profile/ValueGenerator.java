@@ -33,7 +33,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// Maps the numbers from 0 to `cardinality - 1` to distinct values of a CQL type, as the driver's Java objects.
-record ValueGenerator(long cardinality, LongFunction<Object> values) {
+public record ValueGenerator(long cardinality, LongFunction<Object> values) {
     private static final Profile.Range TEXT_SIZE = new Profile.Range(20, 20);
     private static final Profile.Range COLLECTION_SIZE = new Profile.Range(3, 3);
     private static final Instant FIRST_INSTANT = Instant.parse("2020-01-01T00:00:00Z");
@@ -42,6 +42,8 @@ record ValueGenerator(long cardinality, LongFunction<Object> values) {
     private static final long DAYS = 36_500;
     private static final long MILLIS_PER_DAY = 86_400_000;
     private static final long LARGE = 1L << 62;
+    private static final String SIZE_MISAPPLIED =
+            "size applies only to text, blobs and collections";
 
     /// The whole numbers up to these are exact in a `float` and a `double`.
     private static final long FLOAT_MAX = 1L << 24;
@@ -53,7 +55,7 @@ record ValueGenerator(long cardinality, LongFunction<Object> values) {
     }
 
     /// The value that a hash selects.
-    Object pick(long hash) {
+    public Object pick(long hash) {
         return value(Math.floorMod(hash, cardinality));
     }
 
@@ -69,13 +71,22 @@ record ValueGenerator(long cardinality, LongFunction<Object> values) {
             throw new IllegalArgumentException("range applies only to numbers");
         }
         if (spec.size() != null && sized == null) {
-            throw new IllegalArgumentException("size applies only to text, blobs and collections");
+            throw new IllegalArgumentException(SIZE_MISAPPLIED);
         }
         return numbers != null ? numbers : sized != null ? sized : other(type);
     }
 
-    private static ValueGenerator of(DataType type) {
+    public static ValueGenerator of(DataType type) {
         return of(type, Profile.ColumnSpec.DEFAULT);
+    }
+
+    /// Text or blobs of so many bytes, or collections of so many elements.
+    public static ValueGenerator ofSize(DataType type, int size) {
+        ValueGenerator sized = sized(type, new Profile.Range(size, size));
+        if (sized == null) {
+            throw new IllegalArgumentException(SIZE_MISAPPLIED);
+        }
+        return sized;
     }
 
     /// Scalars need no quotes in the profile, although their CQL literals may.
