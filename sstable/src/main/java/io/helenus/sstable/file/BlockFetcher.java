@@ -212,9 +212,10 @@ final class BlockFetcher {
     }
 
     /// Whether the bytes of a block that is not scanned may change after the next fetch. Those of a large one in its
-    /// own array do not, which saves copying large rows.
+    /// own array, which may end with its trailer, do not. That saves copying large rows.
     boolean isTransient() {
-        return length <= READ_AHEAD_BYTES || length < bytes.length;
+        return length <= READ_AHEAD_BYTES
+                || length < bytes.length - SSTableFormat.BLOCK_TRAILER_BYTES;
     }
 
     boolean takeHasReadHotBlock() {
@@ -260,7 +261,7 @@ final class BlockFetcher {
         windowReader = null; // its bytes are no longer the current ones
         raw = single.array();
         rawAt = 0;
-        unpack(reader, offset, fileLength, fresh);
+        unpack(reader, offset, fileLength, fresh, false);
         bytesNow += Math.clamp(length, BLOCK_COST_MIN, BLOCK_COST_MAX);
     }
 
@@ -270,7 +271,7 @@ final class BlockFetcher {
     void read(SSTableReader reader, long offset, int fileLength, boolean fresh, boolean readAhead) {
         beginRead(reader, offset, fileLength);
         load(reader, offset, fileLength, readAhead);
-        unpack(reader, offset, fileLength, fresh);
+        unpack(reader, offset, fileLength, fresh, readAhead);
     }
 
     private void beginRead(SSTableReader reader, long offset, int fileLength) {
@@ -307,7 +308,10 @@ final class BlockFetcher {
     }
 
     /// Checks the block that lies in `raw`, and decompresses it.
-    private void unpack(SSTableReader reader, long offset, int fileLength, boolean fresh) {
+    ///
+    /// @param isScan whether more blocks follow, which reuse the buffers
+    private void unpack(
+            SSTableReader reader, long offset, int fileLength, boolean fresh, boolean isScan) {
         int start = rawAt;
         int payload = fileLength - SSTableFormat.BLOCK_TRAILER_BYTES;
         int trailerAt = start + payload;
@@ -323,16 +327,24 @@ final class BlockFetcher {
         }
         reader.blockListener.accept(rawLength);
         announce(reader, rawLength);
-        byte[] target = target(rawLength, fresh);
-        ZstdDictionary dictionary = reader.dictionary();
-        int got =
-                BlockDecompressor.decompress(
-                        codec, dictionary, raw, start, payload, target, 0, rawLength);
-        if (got != rawLength) {
-            throw reader.corruption(
-                    offset, BlockDecompressor.failure(codec, dictionary, got, rawLength));
+        boolean isStoredPlain = codec == BlockFormat.CODEC_NONE && rawLength == payload;
+        boolean hasOwnArray = fileLength > ReadBuffer.BYTES_KEPT_MAX && raw.length == fileLength;
+        if (isStoredPlain && hasOwnArray && !fresh && !isScan) {
+            scratch = raw;
+            single.trim();
+            bytes = scratch;
+        } else {
+            byte[] target = target(rawLength, fresh);
+            ZstdDictionary dictionary = reader.dictionary();
+            int got =
+                    BlockDecompressor.decompress(
+                            codec, dictionary, raw, start, payload, target, 0, rawLength);
+            if (got != rawLength) {
+                throw reader.corruption(
+                        offset, BlockDecompressor.failure(codec, dictionary, got, rawLength));
+            }
+            bytes = target;
         }
-        bytes = target;
         length = rawLength;
         this.start = 0;
         if (raw.length > READ_AHEAD_BYTES && windowReader == null) {

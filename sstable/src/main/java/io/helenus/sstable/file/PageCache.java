@@ -141,14 +141,18 @@ final class PageCache {
         }
     }
 
-    /// Reads into `memory` after its first [#VECTOR_BYTES].
+    /// False if a page of the range is known to be missing.
+    static boolean mayHold(int descriptor, MemorySegment memory, int bytes, long position) {
+        long pages = ((position + bytes - 1) >> PAGE_SHIFT) - (position >> PAGE_SHIFT) + 1;
+        long cached = cachedPages(descriptor, memory, bytes, position);
+        return cached < 0 || cached >= pages;
+    }
+
+    /// Reads into `memory` after its first [#VECTOR_BYTES]. Ask [#mayHold] first.
     ///
     /// @return whether all of it was in memory
     static boolean read(int descriptor, MemorySegment memory, int bytes, long position) {
-        long pages = ((position + bytes - 1) >> PAGE_SHIFT) - (position >> PAGE_SHIFT) + 1;
-        long cached = cachedPages(descriptor, memory, bytes, position);
-        return (cached < 0 || cached >= pages)
-                && preadv2(descriptor, memory, bytes, position, RWF_NOWAIT) == bytes;
+        return preadv2(descriptor, memory, bytes, position, RWF_NOWAIT) == bytes;
     }
 
     /// @param memory for a `struct cachestat_range` of 16 bytes and a `struct cachestat` of 40

@@ -11,7 +11,7 @@ public final class ReadBuffer {
     private static final int BYTES_MIN = 16 << 10;
 
     /// One that grew for a large block is not kept.
-    private static final int BYTES_KEPT_MAX = 128 << 10;
+    static final int BYTES_KEPT_MAX = 128 << 10;
 
     private ByteBuffer buffer = ByteBuffer.allocate(0);
 
@@ -21,9 +21,13 @@ public final class ReadBuffer {
     /// Empty, with room for exactly so many bytes.
     public ByteBuffer room(int bytes) {
         if (buffer.capacity() < bytes) {
-            buffer = ByteBuffer.allocate(Math.max(bytes + bytes / 4, BYTES_MIN));
+            buffer = ByteBuffer.allocate(bytes > BYTES_KEPT_MAX ? bytes : capacityFor(bytes));
         }
         return buffer.clear().limit(bytes);
+    }
+
+    private static int capacityFor(int bytes) {
+        return Math.clamp((long) bytes + bytes / 4, BYTES_MIN, BYTES_KEPT_MAX);
     }
 
     /// The array of the last [#room].
@@ -31,30 +35,34 @@ public final class ReadBuffer {
         return buffer.array();
     }
 
-    /// Reads what the system has in memory into [#array].
+    /// Reads what the system has in memory into [#array]. A large block passes through the native memory in pieces.
     ///
     /// @return whether it has all of it
     boolean readNow(int descriptor, int bytes, long position) {
-        if (memory.byteSize() < PageCache.VECTOR_BYTES + bytes) {
-            long size = PageCache.VECTOR_BYTES + (long) Math.max(bytes + bytes / 4, BYTES_MIN);
+        int pieceMax = Math.min(bytes, BYTES_KEPT_MAX);
+        if (memory.byteSize() < PageCache.VECTOR_BYTES + Math.max(pieceMax, BYTES_MIN)) {
+            long size = PageCache.VECTOR_BYTES + (long) capacityFor(bytes);
             memory = Arena.ofAuto().allocate(size, Long.BYTES);
         }
-        if (!PageCache.read(descriptor, memory, bytes, position)) {
+        if (!PageCache.mayHold(descriptor, memory, bytes, position)) {
             return false;
         }
-        ByteBuffer _ = room(bytes);
-        MemorySegment.copy(
-                memory, ValueLayout.JAVA_BYTE, PageCache.VECTOR_BYTES, array(), 0, bytes);
+        byte[] array = room(bytes).array();
+        for (int done = 0; done < bytes; done += pieceMax) {
+            int piece = Math.min(pieceMax, bytes - done);
+            if (!PageCache.read(descriptor, memory, piece, position + done)) {
+                return false;
+            }
+            MemorySegment.copy(
+                    memory, ValueLayout.JAVA_BYTE, PageCache.VECTOR_BYTES, array, done, piece);
+        }
         return true;
     }
 
-    /// Frees the memory that a large block has taken.
+    /// Gives up the array of a large block.
     public void trim() {
         if (buffer.capacity() > BYTES_KEPT_MAX) {
             buffer = ByteBuffer.allocate(0);
-        }
-        if (memory.byteSize() > BYTES_KEPT_MAX) {
-            memory = MemorySegment.NULL;
         }
     }
 }
