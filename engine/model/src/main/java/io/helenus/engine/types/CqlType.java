@@ -165,8 +165,13 @@ public sealed interface CqlType
             return "null";
         }
         StringBuilder out = new StringBuilder();
-        codec().format(out, value, offset, length);
+        format(out, value, offset, length);
         return out.toString();
+    }
+
+    /// Appends a value that is not null as a CQL literal.
+    default void format(StringBuilder out, byte[] value, int offset, int length) {
+        codec().format(out, value, offset, length);
     }
 
     default String format(byte @Nullable [] value) {

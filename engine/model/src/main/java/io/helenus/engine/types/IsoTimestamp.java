@@ -10,6 +10,7 @@ final class IsoTimestamp {
     /// For any other text, and for fields that are out of range.
     static final long NONE = Long.MIN_VALUE;
 
+    private static final int DATE_END = 10;
     private static final int MINUTES_END = 16;
     private static final int SECONDS_END = 19;
     private static final int FRACTION_DIGITS_MAX = 9;
@@ -17,19 +18,32 @@ final class IsoTimestamp {
 
     private IsoTimestamp() {}
 
-    /// Milliseconds since the epoch, or [#NONE].
-    static long parse(String text) {
+    /// Days since the epoch of a text that is `yyyy-MM-dd`, or [#NONE].
+    static long parseDate(String text) {
+        return text.length() == DATE_END ? epochDay(text) : NONE;
+    }
+
+    private static long epochDay(String text) {
         int century = pair(text, 0, 99);
         int years = pair(text, 2, 99);
         int month = field(text, 4, '-', 12);
         int day = field(text, 7, '-', 31);
-        int hour = field(text, 10, peek(text, 10) == ' ' ? ' ' : 'T', 23);
-        int minute = field(text, 13, ':', 59);
         int year = 100 * century + years;
-        if ((century | years | hour | minute) < 0
+        if ((century | years) < 0
                 || month < 1
                 || day < 1
                 || day > Month.of(month).length(Year.isLeap(year))) {
+            return NONE;
+        }
+        return LocalDate.of(year, month, day).toEpochDay();
+    }
+
+    /// Milliseconds since the epoch, or [#NONE].
+    static long parse(String text) {
+        long day = epochDay(text);
+        int hour = field(text, DATE_END, peek(text, DATE_END) == ' ' ? ' ' : 'T', 23);
+        int minute = field(text, 13, ':', 59);
+        if (day == NONE || (hour | minute) < 0) {
             return NONE;
         }
         int second = field(text, MINUTES_END, ':', 59);
@@ -47,8 +61,7 @@ final class IsoTimestamp {
         if (offset == NO_OFFSET) {
             return NONE;
         }
-        long minutes =
-                (LocalDate.of(year, month, day).toEpochDay() * 24 + hour) * 60 + minute - offset;
+        long minutes = (day * 24 + hour) * 60 + minute - offset;
         return (minutes * 60 + Math.max(0, second)) * 1000 + millis;
     }
 

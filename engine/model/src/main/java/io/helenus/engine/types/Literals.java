@@ -1,5 +1,6 @@
 package io.helenus.engine.types;
 
+import com.fasterxml.jackson.core.io.NumberInput;
 import io.helenus.engine.types.number.BigNumbers;
 import io.helenus.sstable.model.ByteWriter;
 import java.math.BigDecimal;
@@ -7,14 +8,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.Locale;
 import java.util.function.LongSupplier;
-import java.util.regex.Pattern;
 
 /// Converts literals of native types to bytes. Stateless.
 public final class Literals {
     private static final byte[] EMPTY = {};
-    private static final Pattern UUID_TEXT =
-            Pattern.compile(
-                    "[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}");
+    private static final String UUID_LAYOUT = "xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx";
     private static final int HEX_PREFIX = 2;
 
     private Literals() {}
@@ -108,7 +106,10 @@ public final class Literals {
                 case "infinity" -> Double.POSITIVE_INFINITY;
                 case "-infinity" -> Double.NEGATIVE_INFINITY;
                 default -> {
-                    double value = isFloat ? Float.parseFloat(text) : Double.parseDouble(text);
+                    double value =
+                            isFloat
+                                    ? NumberInput.parseFloat(text, true)
+                                    : NumberInput.parseDouble(text, true);
                     if (Double.isInfinite(value)) {
                         throw new InvalidValueException(
                                 "Unable to make %s from '%s': it is beyond %s"
@@ -167,8 +168,18 @@ public final class Literals {
         return value;
     }
 
+    /// The JDK's parser also takes signs and shorter groups.
+    private static boolean isUuid(String text) {
+        boolean matches = text.length() == UUID_LAYOUT.length();
+        for (int i = 0; matches && i < text.length(); i++) {
+            char c = text.charAt(i);
+            matches = UUID_LAYOUT.charAt(i) == '-' ? c == '-' : HexFormat.isHexDigit(c);
+        }
+        return matches;
+    }
+
     private static byte[] uuid(String text, String message) {
-        if (!UUID_TEXT.matcher(text).matches()) {
+        if (!isUuid(text)) {
             throw new InvalidValueException(message.formatted(text));
         }
         java.util.UUID uuid = java.util.UUID.fromString(text);

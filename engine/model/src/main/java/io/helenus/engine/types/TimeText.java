@@ -2,7 +2,6 @@ package io.helenus.engine.types;
 
 import java.text.ParsePosition;
 import java.time.DateTimeException;
-import java.time.Instant;
 import java.time.LocalDate;
 import java.time.YearMonth;
 import java.time.ZoneOffset;
@@ -11,7 +10,6 @@ import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
 import java.time.format.DateTimeParseException;
 import java.time.format.ResolverStyle;
-import java.time.format.SignStyle;
 import java.time.temporal.ChronoField;
 import java.time.temporal.TemporalAccessor;
 import java.util.ArrayList;
@@ -24,19 +22,13 @@ import org.jspecify.annotations.Nullable;
 public final class TimeText {
     private static final long NANOS_PER_SECOND = 1_000_000_000;
     private static final long NANOS_PER_DAY = 24L * 3600 * NANOS_PER_SECOND;
+    private static final long MILLIS_PER_DAY = 24L * 3600 * 1000;
     private static final int NANO_DIGITS = 9;
 
     /// Dates count days from here, so that their bytes sort.
     private static final long EPOCH_DAY = 1L << 31;
 
     private static final long DAYS_MAX = (1L << 32) - 1;
-
-    private static final DateTimeFormatter TIMESTAMP_OUT =
-            new DateTimeFormatterBuilder()
-                    .appendValue(ChronoField.YEAR, 4, 10, SignStyle.EXCEEDS_PAD)
-                    .appendPattern("-MM-dd'T'HH:mm:ss.SSS'Z'")
-                    .toFormatter(Locale.ROOT)
-                    .withZone(ZoneOffset.UTC);
 
     private static final DateTimeFormatter DATE =
             DateTimeFormatter.ISO_LOCAL_DATE.withResolverStyle(ResolverStyle.STRICT);
@@ -146,7 +138,10 @@ public final class TimeText {
     }
 
     public static void formatTimestamp(StringBuilder out, long millis) {
-        TIMESTAMP_OUT.formatTo(Instant.ofEpochMilli(millis), out);
+        int inDay = (int) Math.floorMod(millis, MILLIS_PER_DAY);
+        out.append(LocalDate.ofEpochDay(Math.floorDiv(millis, MILLIS_PER_DAY))).append('T');
+        formatClock(out, inDay / 1000, inDay % 1000, 1000);
+        out.append('Z');
     }
 
     /// Days, as the wire has them.
@@ -154,9 +149,11 @@ public final class TimeText {
         if (isInteger(text)) {
             return (int) parseBetween(text, DAYS_MAX, "Unable to make unsigned int (for date)");
         }
-        long day;
+        long day = IsoTimestamp.parseDate(text);
         try {
-            day = LocalDate.parse(text, DATE).toEpochDay();
+            if (day == IsoTimestamp.NONE) {
+                day = LocalDate.parse(text, DATE).toEpochDay();
+            }
         } catch (DateTimeException e) {
             throw new InvalidValueException(
                     "Unable to coerce '" + text + "' to a formatted date (long)", e);
@@ -224,19 +221,24 @@ public final class TimeText {
 
     public static void formatTime(StringBuilder out, long nanos) {
         long inDay = Math.floorMod(nanos, NANOS_PER_DAY);
-        long seconds = inDay / NANOS_PER_SECOND;
-        padded(out, seconds / 3600, 2);
-        out.append(':');
-        padded(out, seconds / 60 % 60, 2);
-        out.append(':');
-        padded(out, seconds % 60, 2);
-        out.append('.');
-        padded(out, inDay % NANOS_PER_SECOND, NANO_DIGITS);
+        formatClock(
+                out,
+                (int) (inDay / NANOS_PER_SECOND),
+                (int) (inDay % NANOS_PER_SECOND),
+                (int) NANOS_PER_SECOND);
     }
 
-    private static void padded(StringBuilder out, long value, int width) {
-        String digits = Long.toString(value);
-        out.repeat('0', width - digits.length()).append(digits);
+    /// `HH:mm:ss.fraction`.
+    private static void formatClock(StringBuilder out, int seconds, int fraction, int perSecond) {
+        twoDigits(out, seconds / 3600).append(':');
+        twoDigits(out, seconds / 60 % 60).append(':');
+        twoDigits(out, seconds % 60);
+        int point = out.length();
+        out.append(perSecond + fraction).setCharAt(point, '.'); // the leading 1 keeps the zeros
+    }
+
+    private static StringBuilder twoDigits(StringBuilder out, int value) {
+        return out.append((char) ('0' + value / 10)).append((char) ('0' + value % 10));
     }
 
     private static long parseBetween(String text, long max, String message) {

@@ -3,8 +3,12 @@ package io.helenus.engine.types;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /// A type made by CREATE TYPE: named fields, of which each may be null.
 public final class UserType implements CqlType {
@@ -16,6 +20,9 @@ public final class UserType implements CqlType {
     private final List<CqlType> fieldTypes;
     private final boolean frozen;
     private final TupleCodec codec;
+
+    /// Threads may race to set it.
+    private @Nullable Map<String, Integer> fieldIndexes;
 
     public UserType(
             String keyspace,
@@ -54,7 +61,17 @@ public final class UserType implements CqlType {
 
     /// The position of a field, or -1.
     public int fieldIndex(String fieldName) {
-        return fieldNames.indexOf(fieldName);
+        Map<String, Integer> indexes = fieldIndexes;
+        if (indexes == null) {
+            indexes =
+                    IntStream.range(0, fieldNames.size())
+                            .boxed()
+                            .collect(
+                                    Collectors.toUnmodifiableMap(
+                                            fieldNames::get, i -> i, Math::min));
+            fieldIndexes = indexes;
+        }
+        return indexes.getOrDefault(fieldName, -1);
     }
 
     @Override

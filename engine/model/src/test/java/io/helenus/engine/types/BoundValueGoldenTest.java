@@ -76,7 +76,7 @@ class BoundValueGoldenTest {
         bound.type().validate(padded, 3, bound.value().length);
         byte[] normal = Golden.normal(bound.type(), bound.value());
         boolean isNormal =
-                NormalForm.isNormal(bound.type(), bound.value(), 0, bound.value().length);
+                NormalForm.of(bound.type()).isNormal(bound.value(), 0, bound.value().length);
         assertThat(isNormal).isEqualTo(Arrays.equals(normal, bound.value()));
         if (!isNormal && SORTED_BY_US.contains(bound.type().cqlName())) {
             assertThat(bound.result()).isEqualTo(bound.hex());

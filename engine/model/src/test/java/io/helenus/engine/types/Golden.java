@@ -99,7 +99,7 @@ final class Golden {
     /// As stored.
     static byte[] normal(CqlType type, byte[] value) {
         ByteWriter out = new ByteWriter();
-        NormalForm.write(type, value, 0, value.length, out);
+        NormalForm.of(type).write(value, 0, value.length, out);
         return out.toArray();
     }
 }

@@ -78,9 +78,9 @@ class KeyPropertyTest {
         for (byte[] value : values(random, type)) {
             byte[] sorted = Golden.normal(type, value);
             type.validate(sorted);
-            assertThat(NormalForm.isNormal(type, sorted, 0, sorted.length)).isTrue();
+            assertThat(NormalForm.of(type).isNormal(sorted, 0, sorted.length)).isTrue();
             assertThat(Golden.normal(type, sorted)).isEqualTo(sorted);
-            if (NormalForm.isNormal(type, value, 0, value.length)) {
+            if (NormalForm.of(type).isNormal(value, 0, value.length)) {
                 assertThat(sorted).isEqualTo(value);
             }
         }

@@ -119,12 +119,12 @@ record ParsedRow(
                 ByteBuffer value = Objects.requireNonNull(values.get(index));
                 try {
                     column.type().validate(value.array(), value.arrayOffset(), value.remaining());
-                    NormalForm.write(
-                            column.type(),
-                            value.array(),
-                            value.arrayOffset(),
-                            value.remaining(),
-                            normal.clear());
+                    NormalForm.of(column.type())
+                            .write(
+                                    value.array(),
+                                    value.arrayOffset(),
+                                    value.remaining(),
+                                    normal.clear());
                     if (column.kind() == ColumnKind.CLUSTERING) {
                         column.type().encodeKey(normal.array(), 0, normal.length(), false, key);
                     } else {

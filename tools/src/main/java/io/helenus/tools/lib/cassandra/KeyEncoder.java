@@ -137,7 +137,7 @@ final class KeyEncoder {
         validate(column, column.type(), array, at, length);
         int start = values.length();
         if (needsNormalForm[index]) {
-            NormalForm.write(column.type(), array, at, length, values);
+            NormalForm.of(column.type()).write(array, at, length, values);
         } else {
             values.writeBytes(array, at, length);
         }

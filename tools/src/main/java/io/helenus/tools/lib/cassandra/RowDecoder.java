@@ -299,7 +299,8 @@ final class RowDecoder {
         KeyEncoder.validate(column, pathType, array, element.pathOffset, element.pathLength);
         CqlType valueType = elementType(column);
         if (needsNormalForm) {
-            NormalForm.write(pathType, array, element.pathOffset, element.pathLength, path.clear());
+            NormalForm.of(pathType)
+                    .write(array, element.pathOffset, element.pathLength, path.clear());
         } else {
             path.clear().writeBytes(array, element.pathOffset, element.pathLength);
         }

@@ -24,7 +24,7 @@ final class Literals {
             return NativeType.BLOB.format(value);
         }
         ByteWriter normal = new ByteWriter();
-        NormalForm.write(type, value, 0, value.length, normal);
+        NormalForm.of(type).write(value, 0, value.length, normal);
         return type.format(normal.toArray());
     }
 

@@ -2,10 +2,8 @@ package io.helenus.engine.types.value;
 
 import io.helenus.engine.types.CqlDuration;
 import io.helenus.engine.types.CqlType;
-import io.helenus.engine.types.CustomType;
 import io.helenus.engine.types.ElementWriter;
 import io.helenus.engine.types.Elements;
-import io.helenus.engine.types.ListType;
 import io.helenus.engine.types.MapType;
 import io.helenus.engine.types.NativeType;
 import io.helenus.engine.types.SetType;
@@ -23,13 +21,49 @@ import org.jspecify.annotations.Nullable;
 /// user types, some scalars also get their shortest form: a padded varint, decimal or duration, a boolean that is not 0
 /// or 1, and an IPv4-mapped IPv6 address. Elsewhere these are stored as sent.
 ///
-/// Both methods expect a value that its type validates. Stateless.
+/// An instance is the normal form of one type: keep it for many values. They must be values that the type validates. Any thread.
 public final class NormalForm {
     private static final int SCALE_BYTES = Integer.BYTES;
     private static final int IPV6_BYTES = 16;
     private static final int IPV4_BYTES = 4;
+    private static final int KEY_BYTES = 32;
 
-    private NormalForm() {}
+    private final CqlType type;
+    private final boolean inCollection;
+    private final boolean isNeeded;
+    private final boolean isMap;
+    private final boolean isKeyed;
+    private final boolean hasFields;
+    private final boolean sortsByBytes;
+
+    /// Of the type's subtypes, made on first use. Threads may race to set them.
+    private final @Nullable NormalForm[] parts;
+
+    private NormalForm(CqlType type, boolean inCollection) {
+        this.type = type;
+        this.inCollection = inCollection;
+        isNeeded = isNeeded(type, inCollection);
+        isMap = type instanceof MapType;
+        isKeyed = isMap || type instanceof SetType;
+        hasFields = type instanceof TupleType || type instanceof UserType;
+        sortsByBytes = sortsByBytes(type);
+        parts = new NormalForm[isNeeded ? type.subTypes().size() : 0];
+    }
+
+    public static NormalForm of(CqlType type) {
+        return new NormalForm(type, false);
+    }
+
+    /// The form of the part that [Elements] has at an index.
+    private NormalForm part(int index) {
+        int subType = hasFields ? index : isMap ? index & 1 : 0;
+        NormalForm part = parts[subType];
+        if (part == null) {
+            part = new NormalForm(Elements.partType(type, subType), isInside(type, inCollection));
+            parts[subType] = part;
+        }
+        return part;
+    }
 
     /// Whether values of the type can have another form at all. To be asked once per column.
     public static boolean isNeeded(CqlType type) {
@@ -65,49 +99,42 @@ public final class NormalForm {
     }
 
     /// Whether [#write] would append the value as it is.
-    public static boolean isNormal(CqlType type, byte[] value, int offset, int length) {
-        return !isNeeded(type) || isNormal(type, false, value, offset, length);
+    public boolean isNormal(byte[] value, int offset, int length) {
+        return !isNeeded || length <= 0 || hasThisForm(value, offset, length);
     }
 
-    private static boolean isNormal(
-            CqlType type, boolean inCollection, byte[] value, int offset, int length) {
-        if (length <= 0) {
-            return true;
-        }
+    private boolean hasThisForm(byte[] value, int offset, int length) {
         if (type instanceof NativeType nativeType) {
-            return !inCollection
-                    || !isRespelled(nativeType)
-                    || shortForm(nativeType, value, offset, length) == null;
+            return shortForm(nativeType, value, offset, length) == null;
         }
-        if (type instanceof CustomType) {
-            return true;
+        if (sortsByBytes) {
+            return ascendsByBytes(isMap, value, offset, length);
         }
-        if (sortsByBytes(type)) {
-            return ascendsByBytes(type instanceof MapType, value, offset, length);
-        }
-        boolean inside = isInside(type, inCollection);
-        boolean isMap = type instanceof MapType;
-        boolean isKeyed = isMap || type instanceof SetType;
         Elements elements = new Elements().wrap(type, value, offset, length);
-        ByteWriter key = new ByteWriter(0);
-        ByteWriter previous = new ByteWriter(0);
         for (int i = 0; elements.next(); i++) {
-            CqlType part = Elements.partType(type, i);
-            int partOffset = elements.offset();
-            int partLength = elements.length();
-            if (!isNormal(part, inside, value, partOffset, partLength)) {
+            if (!part(i).isNormal(value, elements.offset(), elements.length())) {
                 return false;
             }
-            if (isKeyed && (i % 2 == 0 || !isMap)) {
-                key.clear();
-                part.encodeKey(value, partOffset, partLength, false, key);
-                if (i > 0 && compare(previous, key) >= 0) {
-                    return false;
-                }
-                ByteWriter swap = previous;
-                previous = key;
-                key = swap;
+        }
+        return !isKeyed || ascendsByKeys(value, offset, length);
+    }
+
+    private boolean ascendsByKeys(byte[] value, int offset, int length) {
+        int count = Elements.count(value, offset, length);
+        if (count < 2) {
+            return true;
+        }
+        CqlType keyType = part(0).type;
+        ByteWriter key = new ByteWriter(KEY_BYTES);
+        ByteWriter previous = new ByteWriter(KEY_BYTES);
+        for (int i = 0, at = offset + Integer.BYTES; i < count; i++) {
+            keyType.encodeKey(
+                    value, at + Integer.BYTES, ByteWriter.getInt(value, at), false, key.clear());
+            if (i > 0 && compare(previous, key) >= 0) {
+                return false;
             }
+            previous.exchange(key);
+            at = isMap ? partEnd(value, partEnd(value, at)) : partEnd(value, at);
         }
         return true;
     }
@@ -147,70 +174,53 @@ public final class NormalForm {
 
     /// Appends the value as it is stored. Of equal elements the first stays; of entries with equal
     /// keys the first key and the last value.
-    public static void write(CqlType type, byte[] value, int offset, int length, ByteWriter out) {
-        write(type, false, value, offset, length, out);
-    }
-
-    private static void write(
-            CqlType type,
-            boolean inCollection,
-            byte[] value,
-            int offset,
-            int length,
-            ByteWriter out) {
-        if (length <= 0 || !isNeeded(type, inCollection)) {
+    public void write(byte[] value, int offset, int length, ByteWriter out) {
+        if (isNeeded && length > 0) {
+            rewrite(value, offset, length, out);
+        } else {
             out.writeBytes(value, offset, Math.max(length, 0));
-            return;
-        }
-        boolean inside = isInside(type, inCollection);
-        switch (type) {
-            case SetType set -> writeSorted(set, set.element(), value, offset, length, out);
-            case MapType map -> writeSorted(map, map.key(), value, offset, length, out);
-            case ListType _ -> {
-                out.writeInt(Elements.count(value, offset, length));
-                writeParts(type, inside, value, offset, length, out);
-            }
-            case VectorType vector -> writeVector(vector, inside, value, offset, length, out);
-            case TupleType _, UserType _ -> writeParts(type, inside, value, offset, length, out);
-            case NativeType nativeType -> {
-                byte[] shortForm = shortForm(nativeType, value, offset, length);
-                if (shortForm == null) {
-                    out.writeBytes(value, offset, length);
-                } else {
-                    out.writeBytes(shortForm);
-                }
-            }
-            case CustomType _ -> out.writeBytes(value, offset, length);
         }
     }
 
-    private static void writeParts(
-            CqlType type, boolean inside, byte[] value, int offset, int length, ByteWriter out) {
+    private void rewrite(byte[] value, int offset, int length, ByteWriter out) {
+        if (type instanceof NativeType nativeType) {
+            byte[] shortForm = shortForm(nativeType, value, offset, length);
+            if (shortForm == null) {
+                out.writeBytes(value, offset, length);
+            } else {
+                out.writeBytes(shortForm);
+            }
+        } else if (type instanceof VectorType vector) {
+            writeVector(vector, value, offset, length, out);
+        } else if (isKeyed) {
+            writeSorted(value, offset, length, out);
+        } else {
+            if (!hasFields) {
+                out.writeInt(Elements.count(value, offset, length));
+            }
+            writeParts(value, offset, length, out);
+        }
+    }
+
+    private void writeParts(byte[] value, int offset, int length, ByteWriter out) {
         Elements elements = new Elements().wrap(type, value, offset, length);
         for (int i = 0; elements.next(); i++) {
             int lengthAt = out.length();
             out.writeInt(elements.length());
             if (!elements.isNull()) {
-                write(
-                        Elements.partType(type, i),
-                        inside,
-                        value,
-                        elements.offset(),
-                        elements.length(),
-                        out);
+                part(i).write(value, elements.offset(), elements.length(), out);
                 out.setInt(lengthAt, out.length() - lengthAt - Integer.BYTES);
             }
         }
     }
 
-    private static void writeVector(
-            VectorType type, boolean inside, byte[] value, int offset, int length, ByteWriter out) {
-        Elements elements = new Elements().wrap(type, value, offset, length);
-        ByteWriter part = new ByteWriter();
+    private void writeVector(
+            VectorType vector, byte[] value, int offset, int length, ByteWriter out) {
+        Elements elements = new Elements().wrapVector(vector, value, offset, length);
+        ByteWriter element = new ByteWriter();
         while (elements.next()) {
-            part.clear();
-            write(type.element(), inside, value, elements.offset(), elements.length(), part);
-            ElementWriter.writeToVector(type, out, part.array(), 0, part.length());
+            part(0).write(value, elements.offset(), elements.length(), element.clear());
+            ElementWriter.writeToVector(vector, out, element.array(), 0, element.length());
         }
     }
 
@@ -218,15 +228,15 @@ public final class NormalForm {
     /// the encoded key does.
     private record Entry(int key, int value, int end, int sortKey, int sortKeyEnd) {}
 
-    private static void writeSorted(
-            CqlType type, CqlType keyType, byte[] value, int offset, int length, ByteWriter out) {
-        if (sortsByBytes(type)) {
-            writeSortedByBytes(type instanceof MapType, value, offset, length, out);
+    private void writeSorted(byte[] value, int offset, int length, ByteWriter out) {
+        if (sortsByBytes) {
+            writeSortedByBytes(isMap, value, offset, length, out);
             return;
         }
-        ByteWriter parts = new ByteWriter(length);
-        writeParts(type, true, value, offset, length, parts);
-        byte[] bytes = parts.array();
+        ByteWriter unsorted = new ByteWriter(length);
+        writeParts(value, offset, length, unsorted);
+        byte[] bytes = unsorted.array();
+        CqlType keyType = part(0).type;
         Entry[] entries = new Entry[Elements.count(value, offset, length)];
         ByteWriter keys = new ByteWriter(2 * length);
         int at = 0;
@@ -237,7 +247,7 @@ public final class NormalForm {
             keyType.encodeKey(bytes, at + Integer.BYTES, keyLength, false, keys);
             at = partEnd(bytes, at);
             int valueAt = at;
-            if (type instanceof MapType) {
+            if (isMap) {
                 at = partEnd(bytes, at);
             }
             entries[i] = new Entry(keyAt, valueAt, at, sortKeyAt, keys.length());

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.io.NumberInput;
 import io.helenus.engine.util.budget.Charge;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -129,7 +130,7 @@ final class JsonTreeReader {
         if (isLenient && digits.length() > DOUBLE_DIGITS) {
             return new Json.Large(digits);
         }
-        double value = Double.parseDouble(digits);
+        double value = NumberInput.parseDouble(digits, true);
         boolean underflows = Math.abs(value) < Double.MIN_NORMAL && !ZERO.matcher(digits).matches();
         if (isLenient && (underflows || Double.isInfinite(value))) {
             return new Json.Large(digits);

@@ -22,7 +22,12 @@ final class JsonFunctions {
                 new GenericFunction(
                         List.of(Parameter.ANY),
                         0,
-                        (name, types, _) -> new ToJson(name, types, NativeType.TEXT));
+                        (name, types, _) ->
+                                new ToJson(
+                                        name,
+                                        types,
+                                        NativeType.TEXT,
+                                        JsonWriter.of(types.getFirst())));
         GenericFunction fromJson =
                 new GenericFunction(
                         List.of(Parameter.of(NativeType.TEXT)),
@@ -43,7 +48,8 @@ final class JsonFunctions {
         }
     }
 
-    private record ToJson(String name, List<CqlType> argumentTypes, CqlType returnType)
+    private record ToJson(
+            String name, List<CqlType> argumentTypes, CqlType returnType, JsonWriter writer)
             implements ScalarFunction {
         @Override
         public void execute(Evaluation evaluation, Slice[] arguments, Slice out) {
@@ -52,7 +58,7 @@ final class JsonFunctions {
             ByteWriter arena = evaluation.arena();
             int at = arena.length();
             int length = SimpleFunction.isNull(value, type) ? -1 : value.length();
-            JsonWriter.write(type, value.array(), value.offset(), length, arena);
+            writer.write(value.array(), value.offset(), length, arena);
             out.set(arena.array(), at, arena.length() - at);
         }
     }

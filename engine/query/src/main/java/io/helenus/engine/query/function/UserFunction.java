@@ -24,7 +24,7 @@ public final class UserFunction implements ScalarFunction {
     private final KeyspaceSchema keyspace;
     private final FunctionRuntime runtime;
     private final List<CqlType> argumentTypes;
-    private final boolean isNormalized;
+    private final NormalForm resultForm;
     private volatile @Nullable CompiledFunction compiled;
 
     UserFunction(FunctionSchema schema, KeyspaceSchema keyspace, FunctionRuntime runtime) {
@@ -32,7 +32,7 @@ public final class UserFunction implements ScalarFunction {
         this.keyspace = keyspace;
         this.runtime = runtime;
         argumentTypes = schema.argumentTypes().stream().map(CqlType::freeze).toList();
-        isNormalized = NormalForm.isNeeded(schema.returnType().freeze());
+        resultForm = NormalForm.of(schema.returnType().freeze());
     }
 
     FunctionSchema schema() {
@@ -161,9 +161,8 @@ public final class UserFunction implements ScalarFunction {
     private void setResult(boolean hasResult, ByteWriter arena, int at, Slice out) {
         if (hasResult) {
             out.set(arena.array(), at, arena.length() - at);
-            if (isNormalized) { // a function returns sets and maps in any order
-                Values.normalize(schema.returnType().freeze(), arena, out);
-            }
+            // A function returns sets and maps in any order.
+            Values.normalize(resultForm, arena, out);
         } else {
             out.setNull();
         }

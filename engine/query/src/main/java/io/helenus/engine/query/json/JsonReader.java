@@ -15,12 +15,10 @@ import io.helenus.engine.types.VectorType;
 import io.helenus.engine.types.value.Wire;
 import io.helenus.engine.util.json.Json;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.SequencedMap;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -50,6 +48,12 @@ public final class JsonReader {
     ///
     /// @throws InvalidValueException if the type has no such value
     public byte @Nullable [] read(CqlType type, Json json) {
+        byte[] value = readAsGiven(type, json);
+        return value == null || type instanceof NativeType ? value : Values.normal(type, value);
+    }
+
+    /// With sets and maps in the order of the JSON text.
+    private byte @Nullable [] readAsGiven(CqlType type, Json json) {
         if (json instanceof Json.Nothing) {
             return null;
         }
@@ -135,16 +139,18 @@ public final class JsonReader {
             case SMALLINT -> fromNumber(type, json, "a short value");
             case INT ->
                     json instanceof Json.Whole(long value) && value == (int) value
-                            ? ByteBuffer.allocate(Integer.BYTES).putInt((int) value).array()
+                            ? integer((int) value)
                             : fromText(type, json, "an int value");
             case BIGINT ->
                     json instanceof Json.Whole(long value)
                             ? bigint(value)
                             : fromText(type, json, "a bigint value");
             case FLOAT, DOUBLE -> {
-                // Not for a float, which would be rounded twice.
                 if (type == NativeType.DOUBLE && json instanceof Json.Real(double value)) {
                     yield bigint(Double.doubleToRawLongBits(value));
+                }
+                if (json instanceof Json.Real(double value) && narrowsLikeItsDigits(value)) {
+                    yield integer(Float.floatToRawIntBits((float) value));
                 }
                 boolean isText = json instanceof Json.Text;
                 if (isText && OTHER_CASE.matcher(text(json)).matches()) {
@@ -177,6 +183,18 @@ public final class JsonReader {
                                     "a long or a datestring representation of a timestamp value");
             case COUNTER, EMPTY -> throw new InvalidValueException("JSON is no " + type.cqlName());
         };
+    }
+
+    /// Whether the float nearest to a parsed double is also the one nearest to the digits. Rounding twice errs only where the
+    /// double lies halfway between two floats.
+    private static boolean narrowsLikeItsDigits(double value) {
+        float narrowed = (float) value;
+        return Float.isFinite(narrowed)
+                && (float) Math.nextUp(value) == (float) Math.nextDown(value);
+    }
+
+    private static byte[] integer(int value) {
+        return ByteBuffer.allocate(Integer.BYTES).putInt(value).array();
     }
 
     private static byte[] bigint(long value) {
@@ -250,13 +268,13 @@ public final class JsonReader {
     private byte[] readElements(CqlType type, CqlType elementType, Json json, String what) {
         List<Json> items =
                 items(json, what.equals("set") ? "a list (representing a set)" : "a list");
-        return Values.pack(type, elements(items, elementType, what));
+        return Values.packAsGiven(type, elements(items, elementType, what));
     }
 
     private byte[][] elements(List<Json> items, CqlType type, String what) {
         byte[][] elements = new byte[items.size()][];
         for (int i = 0; i < elements.length; i++) {
-            byte[] element = read(type, items.get(i));
+            byte[] element = readAsGiven(type, items.get(i));
             if (element == null) {
                 throw new InvalidValueException("Invalid null element in " + what);
             }
@@ -273,7 +291,7 @@ public final class JsonReader {
                             .formatted(
                                     type.dimension(), items.size(), text(new Json.Items(items))));
         }
-        return Values.pack(type, elements(items, type.element(), "list"));
+        return Values.packAsGiven(type, elements(items, type.element(), "list"));
     }
 
     private byte[] readTuple(TupleType type, Json json) {
@@ -289,9 +307,9 @@ public final class JsonReader {
         }
         byte[] @Nullable [] parts = new byte[expected][];
         for (int i = 0; i < expected; i++) {
-            parts[i] = read(type.subTypes().get(i), items.get(i));
+            parts[i] = readAsGiven(type.subTypes().get(i), items.get(i));
         }
-        return Values.pack(type, parts);
+        return Values.packAsGiven(type, parts);
     }
 
     private static Json.Members members(Json json) {
@@ -303,35 +321,46 @@ public final class JsonReader {
     }
 
     private byte[] readMap(MapType type, Json json) {
-        List<byte[]> parts = new ArrayList<>();
-        for (Map.Entry<String, Json> member : members(json).values().entrySet()) {
-            byte[] value = read(type.value(), member.getValue());
+        Map<String, Json> members = members(json).values();
+        byte[][] parts = new byte[2 * members.size()][];
+        int count = 0;
+        for (Map.Entry<String, Json> member : members.entrySet()) {
+            byte[] value = readAsGiven(type.value(), member.getValue());
             if (value == null) {
                 throw new InvalidValueException("Invalid null value in map");
             }
-            byte[] key = read(type.key(), new Json.Text(member.getKey()));
+            byte[] key = readAsGiven(type.key(), new Json.Text(member.getKey()));
             if (key == null) {
                 throw new InvalidValueException("Invalid null key in map");
             }
-            parts.add(key);
-            parts.add(value);
+            parts[count++] = key;
+            parts[count++] = value;
         }
-        return Values.pack(type, parts.toArray(byte[][]::new));
+        return Values.packAsGiven(type, parts);
     }
 
     private byte[] readFields(UserType type, Json json) {
-        SequencedMap<String, Json> members = new LinkedHashMap<>();
-        members(json).values().forEach((name, value) -> members.put(cqlName(name), value));
-        byte[] @Nullable [] fields = new byte[type.fieldNames().size()][];
-        for (int i = 0; i < fields.length; i++) {
-            Json value = members.remove(type.fieldNames().get(i));
-            fields[i] = value == null ? null : read(type.fieldTypes().get(i), value);
+        @Nullable Json[] members = new Json[type.fieldNames().size()];
+        String unknownName = null;
+        for (Map.Entry<String, Json> member : members(json).values().entrySet()) {
+            String name = cqlName(member.getKey());
+            int index = type.fieldIndex(name);
+            if (index >= 0) {
+                members[index] = member.getValue();
+            } else if (unknownName == null) {
+                unknownName = name;
+            }
         }
-        if (!members.isEmpty()) {
+        byte[] @Nullable [] fields = new byte[members.length][];
+        for (int i = 0; i < fields.length; i++) {
+            Json member = members[i];
+            fields[i] = member == null ? null : readAsGiven(type.fieldTypes().get(i), member);
+        }
+        if (unknownName != null) {
             throw new InvalidValueException(
                     "Unknown field '%s' in value of user defined type %s"
-                            .formatted(members.firstEntry().getKey(), type.name()));
+                            .formatted(unknownName, type.name()));
         }
-        return Values.pack(type, fields);
+        return Values.packAsGiven(type, fields);
     }
 }

@@ -1,6 +1,7 @@
 package io.helenus.engine.query.json;
 
 import io.helenus.engine.types.CqlType;
+import io.helenus.engine.types.CustomType;
 import io.helenus.engine.types.Elements;
 import io.helenus.engine.types.MapType;
 import io.helenus.engine.types.NativeType;
@@ -8,96 +9,150 @@ import io.helenus.engine.types.TupleType;
 import io.helenus.engine.types.UserType;
 import io.helenus.sstable.model.ByteWriter;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
+import java.util.Arrays;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
-/// Writes values as JSON in UTF-8.
+/// Writes the values of one type as JSON in UTF-8. Keep it for many values. Any thread.
 public final class JsonWriter {
     private static final byte[] NULL = ascii("null");
     private static final byte[] EMPTY = ascii("\"\"");
-    private static final byte[] BETWEEN = ascii(", ");
     private static final byte[] AFTER_NAME = ascii(": ");
     private static final byte[] HEX = ascii("0123456789ABCDEF");
     private static final byte[] LOWER_HEX = ascii("0123456789abcdef");
     private static final int FIRST_PRINTABLE = 0x20;
+    private static final long EACH_BYTE = 0x0101010101010101L;
 
-    private JsonWriter() {}
+    /// The end of a timestamp's literal.
+    private static final String TIME_OF_DAY = "THH:mm:ss.SSSZ'";
+
+    /// Holds a UUID in its quotes.
+    private static final int LITERAL_CHARS = 40;
+
+    private final CqlType type;
+
+    /// Of the type's subtypes, made on first use. Threads may race to set them.
+    private final @Nullable JsonWriter[] parts;
+
+    /// What precedes the value in its object: a comma unless it is the first member, the name and a colon. Empty for no member.
+    private final byte[] prefix;
+
+    private JsonWriter(CqlType type, byte[] prefix) {
+        this.type = type;
+        this.prefix = prefix;
+        parts = new JsonWriter[type.subTypes().size()];
+    }
+
+    public static JsonWriter of(CqlType type) {
+        return new JsonWriter(type, new byte[0]);
+    }
+
+    /// Writes the member of an object that has an index, with its name. A name with upper case letters gets quotes of its own.
+    public static JsonWriter ofMember(int index, String name, CqlType type) {
+        String shown = name.equals(name.toLowerCase(Locale.ROOT)) ? name : "\"" + name + "\"";
+        ByteWriter out = new ByteWriter();
+        separate(index, out);
+        byte[] bytes = shown.getBytes(StandardCharsets.UTF_8);
+        quote(bytes, 0, bytes.length, out);
+        return new JsonWriter(type, out.writeBytes(AFTER_NAME).toArray());
+    }
 
     private static byte[] ascii(String text) {
         return text.getBytes(StandardCharsets.US_ASCII);
     }
 
-    /// A name in its quotes. One that has upper case letters gets quotes of its own.
-    public static byte[] name(String name) {
-        String shown = name.equals(name.toLowerCase(Locale.ROOT)) ? name : "\"" + name + "\"";
-        ByteWriter out = new ByteWriter();
-        byte[] bytes = shown.getBytes(StandardCharsets.UTF_8);
-        quote(bytes, 0, bytes.length, out);
-        return out.toArray();
+    private static void separate(int index, ByteWriter out) {
+        if (index > 0) {
+            out.writeByte(',').writeByte(' ');
+        }
     }
 
-    /// @param names from [#name]
-    public static void writeMember(int index, List<byte[]> names, ByteWriter out) {
-        if (index > 0) {
-            out.writeBytes(BETWEEN);
+    private JsonWriter part(int index) {
+        JsonWriter part = parts[index];
+        if (part == null) {
+            CqlType subType = type.subTypes().get(index);
+            part =
+                    type instanceof UserType user
+                            ? ofMember(index, user.fieldNames().get(index), subType)
+                            : of(subType);
+            parts[index] = part;
         }
-        out.writeBytes(names.get(index)).writeBytes(AFTER_NAME);
+        return part;
     }
 
     /// @param length negative for null
-    public static void write(CqlType type, byte[] value, int offset, int length, ByteWriter out) {
+    public void write(byte[] value, int offset, int length, ByteWriter out) {
+        if (prefix.length > 0) {
+            out.writeFew(prefix, 0, prefix.length);
+        }
         if (length < 0) {
             out.writeBytes(NULL);
-            return;
-        }
-        switch (type) {
-            case NativeType nativeType -> write(nativeType, value, offset, length, out);
-            case MapType map -> writeMap(map, value, offset, length, out);
-            case UserType user -> writeFields(user, value, offset, length, out);
-            case TupleType tuple -> writeTuple(tuple, value, offset, length, out);
-            default -> {
-                if (type.subTypes().isEmpty()) {
-                    write(NativeType.BLOB, value, offset, length, out);
-                } else {
-                    writeElements(type, value, offset, length, out);
-                }
-            }
+        } else if (type instanceof NativeType nativeType) {
+            writeScalar(nativeType, value, offset, length, out);
+        } else if (type instanceof CustomType) {
+            blob(value, offset, length, out);
+        } else {
+            writeParts(new Elements().wrap(type, value, offset, length), out);
         }
     }
 
-    private static void write(
+    private static void writeScalar(
             NativeType type, byte[] value, int offset, int length, ByteWriter out) {
+        if (type == NativeType.TEXT || type == NativeType.ASCII) {
+            quote(value, offset, length, out);
+        } else if (type == NativeType.BLOB) {
+            blob(value, offset, length, out);
+        } else if (length == 0) {
+            out.writeBytes(type == NativeType.BOOLEAN ? NULL : EMPTY);
+        } else {
+            StringBuilder literal = new StringBuilder(LITERAL_CHARS);
+            type.format(literal, value, offset, length);
+            respell(type, literal, out);
+        }
+    }
+
+    /// Writes a CQL literal as JSON spells it.
+    private static void respell(NativeType type, StringBuilder literal, ByteWriter out) {
+        int end = literal.length();
         switch (type) {
-            case TEXT, ASCII -> quote(value, offset, length, out);
-            case BLOB -> blob(value, offset, length, out);
             case FLOAT, DOUBLE -> {
-                String text = length == 0 ? "\"\"" : type.format(value, offset, length);
-                boolean finite = !text.endsWith("NaN") && !text.endsWith("Infinity");
-                out.writeBytes(finite ? ascii(text) : NULL);
-            }
-            case TINYINT, SMALLINT, INT, BIGINT, COUNTER, VARINT, DECIMAL ->
-                    out.writeBytes(length == 0 ? EMPTY : ascii(type.format(value, offset, length)));
-            case BOOLEAN -> out.writeBytes(ascii(type.format(value, offset, length)));
-            case TIMESTAMP -> {
-                String text = length == 0 ? "" : type.format(value, offset, length);
-                out.writeByte('"')
-                        .writeBytes(ascii(text.replace("'", "").replace('T', ' ')))
-                        .writeByte('"');
-            }
-            case DATE, TIME, TIMEUUID, UUID, INET, DURATION, EMPTY -> {
-                String text = length == 0 ? "" : type.format(value, offset, length);
-                if (text.equals("0s")) {
-                    text = ""; // a duration of no length has no parts
+                if (literal.charAt(end - 1) > '9') { // NaN or Infinity
+                    out.writeBytes(NULL);
+                } else {
+                    copy(literal, 0, end, out);
                 }
-                out.writeByte('"').writeBytes(ascii(text.replace("'", ""))).writeByte('"');
             }
+            case TIMESTAMP -> {
+                literal.setCharAt(end - TIME_OF_DAY.length(), ' ');
+                copyQuoted(literal, 1, end - 1, out);
+            }
+            case DATE, TIME, INET -> copyQuoted(literal, 1, end - 1, out);
+            case UUID, TIMEUUID -> copyQuoted(literal, 0, end, out);
+            // A duration of no length has no parts.
+            case DURATION -> copyQuoted(literal, 0, "0s".contentEquals(literal) ? 0 : end, out);
+            default -> copy(literal, 0, end, out);
+        }
+    }
+
+    private static void copyQuoted(StringBuilder ascii, int from, int to, ByteWriter out) {
+        copy(ascii, from, to, out.writeByte('"'));
+        out.writeByte('"');
+    }
+
+    private static void copy(StringBuilder ascii, int from, int to, ByteWriter out) {
+        int at = out.length();
+        byte[] bytes = out.setLength(at + to - from).array();
+        for (int i = from; i < to; i++) {
+            bytes[at + i - from] = (byte) ascii.charAt(i);
         }
     }
 
     private static void blob(byte[] value, int offset, int length, ByteWriter out) {
-        out.writeByte('"').writeByte('0').writeByte('x');
-        for (int i = offset; i < offset + length; i++) {
-            out.writeByte(LOWER_HEX[value[i] >> 4 & 0xF]).writeByte(LOWER_HEX[value[i] & 0xF]);
+        int at = out.writeByte('"').writeByte('0').writeByte('x').length();
+        byte[] bytes = out.setLength(Math.addExact(at, Math.multiplyExact(2, length))).array();
+        for (int i = 0; i < length; i++) {
+            bytes[at + 2 * i] = LOWER_HEX[value[offset + i] >> 4 & 0xF];
+            bytes[at + 2 * i + 1] = LOWER_HEX[value[offset + i] & 0xF];
         }
         out.writeByte('"');
     }
@@ -105,17 +160,34 @@ public final class JsonWriter {
     /// UTF-8 needs escapes only where ASCII does.
     private static void quote(byte[] value, int offset, int length, ByteWriter out) {
         out.writeByte('"');
+        int end = offset + length;
         int from = offset;
-        for (int i = offset; i < offset + length; i++) {
-            byte c = value[i];
-            if (c >= FIRST_PRINTABLE && c != '"' && c != '\\' || c < 0) {
-                continue;
-            }
+        for (int i = nextEscape(value, from, end); i < end; i = nextEscape(value, from, end)) {
             out.writeBytes(value, from, i - from);
+            escape(value[i], out);
             from = i + 1;
-            escape(c, out);
         }
-        out.writeBytes(value, from, offset + length - from).writeByte('"');
+        out.writeFew(value, from, end - from).writeByte('"');
+    }
+
+    /// The position of the next byte that needs an escape, or `end`.
+    private static int nextEscape(byte[] value, int from, int end) {
+        int i = from;
+        while (i <= end - Long.BYTES && !needsEscape(ByteWriter.getLong(value, i))) {
+            i += Long.BYTES;
+        }
+        while (i < end && !needsEscape((value[i] & 0xFF) * EACH_BYTE)) {
+            i++;
+        }
+        return i;
+    }
+
+    /// Whether any of eight bytes does. A subtraction sets the high bit of an ASCII byte that is smaller than its operand.
+    private static boolean needsEscape(long bytes) {
+        long control = bytes - FIRST_PRINTABLE * EACH_BYTE;
+        long quote = (bytes ^ '"' * EACH_BYTE) - EACH_BYTE;
+        long backslash = (bytes ^ '\\' * EACH_BYTE) - EACH_BYTE;
+        return ((control | quote | backslash) & ~bytes & EACH_BYTE << 7) != 0;
     }
 
     private static void escape(byte c, ByteWriter out) {
@@ -136,74 +208,39 @@ public final class JsonWriter {
         }
     }
 
-    private static void writeElements(
-            CqlType type, byte[] value, int offset, int length, ByteWriter out) {
-        CqlType elementType = type.subTypes().getFirst();
-        Elements elements = new Elements().wrap(type, value, offset, length);
-        out.writeByte('[');
-        for (int i = 0; elements.next(); i++) {
-            if (i > 0) {
-                out.writeBytes(BETWEEN);
+    private void writeParts(Elements elements, ByteWriter out) {
+        byte[] value = elements.array();
+        boolean isObject = type instanceof MapType || type instanceof UserType;
+        out.writeByte(isObject ? '{' : '[');
+        if (type instanceof UserType || type instanceof TupleType) {
+            for (int i = 0; i < parts.length; i++) {
+                separate(isObject ? 0 : i, out); // a member has its comma in its prefix
+                int length = elements.next() ? elements.length() : -1;
+                part(i).write(value, elements.offset(), length, out);
             }
-            write(elementType, value, elements.offset(), elements.length(), out);
-        }
-        out.writeByte(']');
-    }
-
-    private static void writeTuple(
-            TupleType type, byte[] value, int offset, int length, ByteWriter out) {
-        Elements elements = new Elements().wrap(type, value, offset, length);
-        out.writeByte('[');
-        for (int i = 0; i < type.subTypes().size(); i++) {
-            if (i > 0) {
-                out.writeBytes(BETWEEN);
+        } else {
+            JsonWriter element = part(parts.length - 1);
+            for (int i = 0; elements.next(); i++) {
+                separate(i, out);
+                if (isObject) {
+                    part(0).writeName(value, elements.offset(), elements.length(), out);
+                    elements.next();
+                }
+                element.write(value, elements.offset(), elements.length(), out);
             }
-            int partLength = elements.next() ? elements.length() : -1;
-            write(type.subTypes().get(i), value, elements.offset(), partLength, out);
         }
-        out.writeByte(']');
-    }
-
-    private static void writeFields(
-            UserType type, byte[] value, int offset, int length, ByteWriter out) {
-        Elements elements = new Elements().wrap(type, value, offset, length);
-        out.writeByte('{');
-        for (int i = 0; i < type.fieldNames().size(); i++) {
-            if (i > 0) {
-                out.writeBytes(BETWEEN);
-            }
-            out.writeBytes(name(type.fieldNames().get(i))).writeBytes(AFTER_NAME);
-            int partLength = elements.next() ? elements.length() : -1;
-            write(type.fieldTypes().get(i), value, elements.offset(), partLength, out);
-        }
-        out.writeByte('}');
-    }
-
-    private static void writeMap(
-            MapType type, byte[] value, int offset, int length, ByteWriter out) {
-        Elements elements = new Elements().wrap(type, value, offset, length);
-        out.writeByte('{');
-        for (int i = 0; elements.next(); i++) {
-            if (i > 0) {
-                out.writeBytes(BETWEEN);
-            }
-            writeKey(type.key(), value, elements.offset(), elements.length(), out);
-            out.writeBytes(AFTER_NAME);
-            elements.next();
-            write(type.value(), value, elements.offset(), elements.length(), out);
-        }
-        out.writeByte('}');
+        out.writeByte(isObject ? '}' : ']');
     }
 
     /// The name of a member has to be a text: of other keys it is their JSON.
-    private static void writeKey(
-            CqlType type, byte[] value, int offset, int length, ByteWriter out) {
+    private void writeName(byte[] value, int offset, int length, ByteWriter out) {
         int at = out.length();
-        write(type, value, offset, length, out);
+        write(value, offset, length, out);
         if (out.array()[at] != '"') {
-            byte[] key = java.util.Arrays.copyOfRange(out.array(), at, out.length());
+            byte[] key = Arrays.copyOfRange(out.array(), at, out.length());
             out.setLength(at);
             quote(key, 0, key.length, out);
         }
+        out.writeByte(':').writeByte(' ');
     }
 }

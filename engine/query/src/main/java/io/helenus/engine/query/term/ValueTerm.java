@@ -48,13 +48,13 @@ public abstract sealed class ValueTerm
 
         private final int index;
         private final ColumnSpec spec;
-        private final boolean normalized;
+        private final NormalForm form;
         private final int plainWidth; // asked once: which type it is, a JIT cannot know
 
         Marker(int index, ColumnSpec spec) {
             this.index = index;
             this.spec = spec;
-            this.normalized = NormalForm.isNeeded(spec.type());
+            this.form = NormalForm.of(spec.type());
             this.plainWidth = spec.type().plainWidth();
         }
 
@@ -72,9 +72,7 @@ public abstract sealed class ValueTerm
                     Charge.work(length); // one value can be evaluated for many markers and rows
                 }
                 Values.validate(spec.type(), values.array(), values.offset(index), length);
-                if (normalized) {
-                    Values.normalize(spec.type(), evaluation.arena(), out);
-                }
+                Values.normalize(form, evaluation.arena(), out);
             }
         }
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.helenus.engine.types.LiteralKind;
 import io.helenus.engine.types.NativeType;
 import io.helenus.engine.util.json.Json;
+import java.nio.ByteBuffer;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -21,6 +22,10 @@ class JsonReaderTest {
                 "-2.5e-7",
                 "4.9e-324",
                 "16777217",
+                "7.038531e-26",
+                "16777217.0",
+                "1e-46",
+                "3.4028235e38",
                 "9007199254740993",
                 "1.00000017881393432617187499"
             })
@@ -29,6 +34,8 @@ class JsonReaderTest {
             assertThat(reader.read(type, Json.parseFirst(number)))
                     .isEqualTo(type.parseLiteral(LiteralKind.FLOAT, number));
         }
+        assertThat(ByteBuffer.wrap(reader.read(NativeType.FLOAT, Json.parseFirst(number))).getInt())
+                .isEqualTo(Float.floatToIntBits(Float.parseFloat(number)));
     }
 
     @ParameterizedTest

@@ -85,7 +85,7 @@ final class ResultJson {
         }
         Charge.memory(CELL_BYTES + (long) value.length * TEXT_BYTES, "the result as JSON");
         ByteWriter out = new ByteWriter();
-        JsonWriter.write(type, value, 0, value.length, out);
+        JsonWriter.of(type).write(value, 0, value.length, out);
         String json = new String(out.array(), 0, out.length(), StandardCharsets.UTF_8);
         boolean isLossless =
                 !json.contains("null")
