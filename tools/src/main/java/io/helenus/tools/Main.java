@@ -24,6 +24,7 @@ import io.helenus.tools.command.shell.ShellLaunch;
 import io.helenus.tools.command.sql.SqlCommand;
 import io.helenus.tools.command.sstable.SstableCommand;
 import io.helenus.tools.command.trigger.TriggerCommand;
+import io.helenus.tools.command.upgradecheck.UpgradeCheckCommand;
 import io.helenus.tools.lib.cli.Command;
 import io.helenus.tools.lib.cli.Context;
 import io.helenus.tools.lib.cli.UsageException;
@@ -53,6 +54,7 @@ public final class Main {
         VERSION("Print the version."),
         NODE("Administer a running node, as nodetool does."),
         ROLLING("Restart or upgrade all nodes of a cluster without downtime."),
+        UPGRADECHECK("List what an upgrade to this release changes for a running cluster."),
         DIAGNOSTICS("Write an archive of all nodes' state for a bug report."),
         KUBERNETES("Run a step of the Helm chart's upgrade; for the chart's jobs."),
         BULK("Load and unload data in bulk."),
@@ -88,6 +90,7 @@ public final class Main {
                 case NODE -> NodeTool.run(arguments, context.outWriter(), context.errWriter());
                 case ROLLING ->
                         RollingCommand.run(arguments, context.outWriter(), context.errWriter());
+                case UPGRADECHECK -> new UpgradeCheckCommand().run(arguments, context);
                 case DIAGNOSTICS ->
                         DiagnosticsCommand.run(arguments, context.outWriter(), context.errWriter());
                 case BULK ->

@@ -55,6 +55,7 @@ class ConnectionTest {
                     Map.entry("node", "version"),
                     Map.entry("rolling", "--exec false{} --timeout 1"),
                     Map.entry("diagnostics", "-o DIR/report.zip"),
+                    Map.entry("upgradecheck", ""),
                     Map.entry("changes", "k.t --retries 0"),
                     Map.entry("trigger", "k.t --name n --status"),
                     Map.entry("bench", "load"),

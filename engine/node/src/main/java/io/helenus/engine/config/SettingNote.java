@@ -37,7 +37,8 @@ public record SettingNote(Outcome outcome, String name, String detail) {
                                         : ""));
     }
 
-    private boolean isIgnoredSync() {
+    /// Whether Cassandra's stock `commitlog_sync` was left out.
+    public boolean isIgnoredSync() {
         return outcome == Outcome.IGNORED && name.equals(Setting.COMMITLOG_SYNC.name());
     }
 }

@@ -60,15 +60,18 @@ public final class NodeArguments {
 
     private NodeArguments() {}
 
+    /// Stands for the machine of another process. Its heap is unknown, so no size is too large for it.
+    public static Machine unknownMachine() {
+        Machine machine = Machine.ofProcess();
+        return new Machine(Long.MAX_VALUE / 2, machine.processors(), machine.home());
+    }
+
     /// Checks `--set` options that are meant for nodes which start later.
     ///
     /// @param base the settings that those nodes will have anyway
     public static void check(Map<String, String> base, List<String> assignments)
             throws UsageException {
-        Machine machine = Machine.ofProcess();
-        Settings.Builder builder = // the nodes' heap is unknown here
-                Settings.builder(
-                        new Machine(Long.MAX_VALUE / 2, machine.processors(), machine.home()));
+        Settings.Builder builder = Settings.builder(unknownMachine());
         base.forEach(builder::set);
         assignments.forEach(builder::assignment);
         try {

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /// Tells the addresses that are routed on the internet from those that are not.
-final class PublicAddresses {
+public final class PublicAddresses {
     private static final List<Cidr> NOT_ROUTED =
             Stream.of(
                             // loopback and link-local
@@ -33,7 +33,7 @@ final class PublicAddresses {
 
     private PublicAddresses() {}
 
-    static boolean contains(InetAddress address) {
+    public static boolean contains(InetAddress address) {
         return NOT_ROUTED.stream().noneMatch(block -> block.contains(address));
     }
 }
