@@ -13,6 +13,7 @@ markdown_extensions:
 validation: {omitted_files: warn, absolute_links: warn, unrecognized_links: warn, anchors: warn}
 nav:
   - Contents: index.md
+  - changelog.md
   - Start:
       - start/install.md
       - start/tutorial.md
@@ -119,5 +120,4 @@ nav:
       - reference/limits.md
       - reference/differences.md
       - reference/stability.md
-      - reference/changelog.md
       - reference/glossary.md
