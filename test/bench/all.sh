@@ -5,7 +5,7 @@
 #   test/bench/all.sh [--results DIR] [--peer DIR] all|published|TABLE... [-- OPTION...]
 #
 # "list" prints each table's expected minutes on two cores, and its command. "published" selects the tables of
-# README.md, and "all" every table. Options after -- are added to each command.
+# the pages in this folder, and "all" every table. Options after -- are added to each command.
 #
 # A table appends its output to DIR/TABLE.log, and keeps result files and HTML reports in DIR/TABLE/TIME. DIR/runs.tsv
 # records the commit, duration and exit code of each run. A table that has passed is skipped, so the same command resumes

@@ -1,4 +1,4 @@
-"""Formats the tables of README.md."""
+"""Formats the tables of the benchmarks' pages."""
 
 from collections.abc import Iterable
 
@@ -7,6 +7,7 @@ def number(value: float) -> str:
     return f"{value:,.0f}" if value >= 9.95 else f"{value:.1f}"
 
 
-def table(header: Iterable[str], rows: Iterable[Iterable[object]]) -> str:
+def table(header: Iterable[str], rows: Iterable[Iterable[object]], is_numeric: bool = True) -> str:
     lines = ["| " + " | ".join(map(str, cells)) + " |" for cells in (header, *rows)]
-    return "\n".join([lines[0], "|---|" + "--:|" * (lines[0].count("|") - 2), *lines[1:]])
+    alignment = "--:|" if is_numeric else "---|"
+    return "\n".join([lines[0], "|---|" + alignment * (lines[0].count("|") - 2), *lines[1:]])

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Generates the figures of the project's README.md and of the benchmark page from results.json.
+"""Generates the figures of the project's README.md and of the pages in this folder from results.json.
 
     publish.py DIR        first replaces results.json by the results of "all.sh --results DIR published"
     publish.py --durability DIR
@@ -246,17 +246,24 @@ def cluster(results: Results) -> str:
     })
 
 
-def savings(results: Results) -> str:
-    def span(ratios: list[float]) -> str:
-        return f"{min(ratios):.1f} to {max(ratios):.1f}"
+def span(ratios: list[float]) -> str:
+    return f"{number(min(ratios))} to {number(max(ratios))}"
 
+
+def disk_ratios(results: Results) -> tuple[float, list[float], list[float]]:
+    """A tuned Cassandra's bytes divided by Helenus's: for generated points, public time series and text."""
     series = {name: row["5.0.6-zstd"] / row["in_columns"] for name, row in results["closed-windows"].items()}
-    public = [value for name, value in series.items() if not name.startswith("metrics")]
-    text = [row["zstd"] / row["helenus"] for row in results["old-data-bytes"].values()]
-    return (f"The saving depends on the data. A tuned Cassandra takes {series['metrics_5ms']:.1f} times the"
+    return (series["metrics_5ms"],
+            [value for name, value in series.items() if not name.startswith("metrics")],
+            [row["zstd"] / row["helenus"] for row in results["old-data-bytes"].values()])
+
+
+def savings(results: Results) -> str:
+    points, public, text = disk_ratios(results)
+    return (f"The saving depends on the data. A tuned Cassandra takes {points:.1f} times the"
             f" space for these generated points,\n{span(public)} times for"
-            f" [public time series](test/bench/README.md#disk-space-of-time-series), and {span(text)} times"
-            " for [text and JSON](test/bench/README.md#disk-space-of-text).")
+            f" [public time series](test/bench/closed-windows.md), and {span(text)} times"
+            " for [text and JSON](test/bench/old-data.md).")
 
 
 def cluster_parts(results: Results) -> str:
@@ -282,15 +289,41 @@ def start(results: Results) -> str:
             " {mebibytes:.0f} MiB of memory.".format(**results["start"]))
 
 
+def durability_results() -> Results:
+    return json.loads((HERE / "durability.json").read_text(encoding="utf-8"))
+
+
 def durable(part: Callable[[Results], str]) -> Callable[[Results], str]:
-    return lambda _: part(json.loads((HERE / "durability.json").read_text(encoding="utf-8")))
+    return lambda _: part(durability_results())
+
+
+def headlines(results: Results) -> str:
+    synced = [servers["cassandra"]["micros"] / servers["helenus"]["micros"]
+              for part in durability.CPU_PARTS for shape, servers in durability_results()[part].items()
+              if shape not in ("read", "lwt") and "cassandra" in servers]
+    sent = [results["traffic"][name]["cassandra-all"] / results["traffic"][name]["helenus"]
+            for name in TRAFFIC]
+    _, public, text = disk_ratios(results)
+    ours, theirs = clusters(results)
+    tail = results["tail"]["requests"]
+    return table(["benchmark", "result"], [
+        ["[Durable writes](durability.md)",
+         f"Cassandra, without a sync, takes {span(synced)} times the CPU of Helenus with one"],
+        ["[Bytes between nodes](traffic.md)",
+         f"Cassandra, with compression, sends {span(sent)} times as many"],
+        ["[Public time series](closed-windows.md)", f"a tuned Cassandra takes {span(public)} times the disk"],
+        ["[Text and JSON](old-data.md)", f"a tuned Cassandra takes {span(text)} times the disk"],
+        ["[A year of metrics](sizing.md)", f"{ours.nodes} nodes instead of {theirs.nodes}, as calculated"],
+        ["[Latency](tail.md)", f"p50 {tail['p50']:.3g} ms and p99.9 {tail['p99.9']:.3g} ms, on one node"],
+    ], is_numeric=False)
 
 
 PARTS: dict[str, Callable[[Results], str]] = {
     "run": run, "summary": summary, "shapes": shapes, "warm-medians": warm_medians,
     "medians-by-kind": medians_by_kind, "traffic": traffic, "windows": windows, "texts": texts,
     "density": density, "cluster": cluster, "savings": savings, "cluster-parts": cluster_parts,
-    "latency": latency, "start": start, "durable-cpu": durable(durability.cpu_table),
+    "headlines": headlines, "latency": latency, "start": start,
+    "durable-cpu": durable(durability.cpu_table),
     "durable-device": durable(durability.device_table), "durable-latency": durable(durability.latency_table),
 }
 
@@ -300,7 +333,7 @@ def generated_files(results: Results) -> dict[Path, str]:
         return f"{part[1]}\n{PARTS[part[2]](results)}\n\n"
 
     files = {page: GENERATED.sub(generate, page.read_text(encoding="utf-8"))
-             for page in (HERE / "README.md", HERE.parents[1] / "README.md")}
+             for page in (*HERE.glob("*.md"), HERE.parents[1] / "README.md")}
     pairs = [(SHAPES[name], *pair(results["shapes"][name])) for name in CHARTED]
     bars = [(label, ours["micros"], theirs["micros"]) for label, ours, theirs in pairs]
     files[HERE / "server-cpu.svg"] = picture(bars, number)

@@ -1,4 +1,4 @@
-"""Calculates the cluster for the application that README.md describes, from the measured results."""
+"""Calculates the cluster for the application that sizing.md describes, from the measured results."""
 
 import math
 from dataclasses import dataclass
