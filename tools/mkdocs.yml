@@ -119,5 +119,6 @@ nav:
       - reference/bench.md
       - reference/limits.md
       - reference/differences.md
+      - reference/exceptions.md
       - reference/stability.md
       - reference/glossary.md
