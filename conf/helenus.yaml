@@ -736,6 +736,11 @@
 # How long a member of a bootstrap group may be down before the others continue without it.
 # bootstrap_group_timeout: 10m
 
+# In about how many steps the bootstraps, replacements, decommissions and removals that this node
+# drives hand their token ranges over. With 0, one that streams for under 20 s takes a single step,
+# and a longer one takes up to 32.
+# handover_steps: 0
+
 # Make a new node a spare: it holds no data, and waits to replace a dead node of its rack.
 # A node that has joined ignores this.
 # spare: false

@@ -72,6 +72,34 @@ public final class Placement {
         return new Placement(ends, natural, pending, writes);
     }
 
+    /// Each token has the replicas of its region.
+    public static Placement of(RingLayout layout, ReplicationStrategy strategy) {
+        List<Placement> parts =
+                layout.regions().stream()
+                        .map(region -> of(region.ring(), region.changes(), strategy))
+                        .toList();
+        if (parts.size() == 1) {
+            return parts.getFirst();
+        }
+        TreeSet<Long> boundaries = new TreeSet<>();
+        for (int i = 0; i < parts.size(); i++) {
+            RangeSet tokens = layout.regions().get(i).tokens();
+            tokens.ranges().forEach(range -> boundaries.add(range.right()));
+            Arrays.stream(parts.get(i).ends).filter(tokens::contains).forEach(boundaries::add);
+        }
+        long[] ends = boundaries.stream().mapToLong(Long::longValue).toArray();
+        Replicas[] natural = new Replicas[ends.length];
+        Replicas[] pending = new Replicas[ends.length];
+        Replicas[] writes = new Replicas[ends.length];
+        for (int i = 0; i < ends.length; i++) {
+            Placement part = parts.get(layout.indexOf(ends[i]));
+            natural[i] = part.natural(ends[i]);
+            pending[i] = part.pending(ends[i]);
+            writes[i] = part.writes(ends[i]);
+        }
+        return new Placement(ends, natural, pending, writes);
+    }
+
     private static List<Ring> targets(Ring ring, List<RingChange> changes) {
         Ring left = ring;
         List<RingChange> others = new ArrayList<>();

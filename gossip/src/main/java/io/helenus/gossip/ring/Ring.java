@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -195,6 +196,31 @@ public final class Ring {
 
     public boolean hasToken(long token) {
         return Arrays.binarySearch(tokens, token) >= 0;
+    }
+
+    /// The ranges between the tokens of this ring and another one, ascending; none wraps.
+    public List<TokenRange> rangesWith(Ring other) {
+        TreeSet<Long> ends = new TreeSet<>(Set.of(Long.MAX_VALUE));
+        Arrays.stream(tokens).forEach(ends::add);
+        Arrays.stream(other.tokens).forEach(ends::add);
+        List<TokenRange> ranges = new ArrayList<>();
+        long left = Murmur3Token.MIN;
+        for (long right : ends.tailSet(left, false)) {
+            ranges.add(new TokenRange(left, right));
+            left = right;
+        }
+        return ranges;
+    }
+
+    /// Whether two rings differ at most in addresses.
+    boolean hasSameOwners(Ring other) {
+        boolean isSame = Arrays.equals(tokens, other.tokens);
+        for (int i = 0; isSame && i < tokens.length; i++) {
+            isSame =
+                    owner(i).hostId().equals(other.owner(i).hostId())
+                            && owner(i).location().equals(other.owner(i).location());
+        }
+        return isSame;
     }
 
     long[] copyOfTokens() {

@@ -3,6 +3,7 @@ package io.helenus.gossip.ring;
 import java.util.Arrays;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 
 /// A ring change in progress: it is committed, but not complete until its data has been streamed.
 public sealed interface RingChange {
@@ -10,6 +11,23 @@ public sealed interface RingChange {
     ///
     /// @throws IllegalArgumentException if it does not fit the ring, saying why
     Ring applyTo(Ring ring);
+
+    /// The change that leads back to a ring from the result of applying this one to it.
+    default RingChange inverse(Ring ring) {
+        return switch (this) {
+            case Join join -> new Leave(join.member.hostId());
+            case Leave(UUID hostId) -> new Join(ring.require(hostId), ring.tokensOf(hostId));
+            case Replace(UUID replaced, Member member) ->
+                    new Replace(member.hostId(), ring.require(replaced));
+            case Move move -> new Move(move.hostId, ring.tokensOf(move.hostId));
+            case Group(Set<UUID> removed, Ring added) ->
+                    new Group(
+                            added.members().stream()
+                                    .map(Member::hostId)
+                                    .collect(Collectors.toSet()),
+                            ring.filter(member -> removed.contains(member.hostId())));
+        };
+    }
 
     /// A new member comes, with tokens of its own.
     @SuppressWarnings("ArrayRecordComponent") // copied in and out; equality is by value below

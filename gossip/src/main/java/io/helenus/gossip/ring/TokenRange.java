@@ -57,6 +57,16 @@ public record TokenRange(long left, long right) {
         return shareOf(left, right);
     }
 
+    /// The start of a range that does not wrap: about so much of the ring, but at least one token and at most all of the range.
+    public TokenRange prefix(double share) {
+        if (share >= share()) {
+            return this;
+        }
+        long half = Math.max(1, (long) (share * (RING / 2))); // the width may exceed a long
+        boolean isShorter = Long.compareUnsigned(2 * half, right - left) < 0;
+        return isShorter ? new TokenRange(left, left + 2 * half) : this;
+    }
+
     static double shareOf(long left, long right) {
         long width = right - left; // unsigned; 0 is all
         return width == 0 ? 1 : unsigned(width) / RING;

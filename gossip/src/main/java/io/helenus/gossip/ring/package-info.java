@@ -10,6 +10,7 @@
 /// | `Ring`                | which member has which tokens                                  |
 /// | `RingChange`          | a join, leave, replace or move in progress, or a group of them |
 /// | `ReplicationStrategy` | how replicas are found: Simple or NetworkTopology              |
+/// | `RingLayout`          | the ring and the changes of each token, during a change's steps |
 /// | `Placement`           | replicas of every token, natural and pending, for one strategy |
 /// | `RangeMovement`       | what has to be streamed from one placement to the next         |
 /// | `TokenAllocator`      | the tokens of a joining node                                   |

@@ -3,7 +3,6 @@ package io.helenus.engine.backup;
 import io.helenus.engine.backup.objects.StoredObject;
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
-import io.helenus.engine.cluster.NodeState;
 import io.helenus.engine.util.json.Json;
 import java.io.IOException;
 import java.time.Duration;
@@ -75,8 +74,7 @@ final class BackupCoordinator {
     /// The nodes that take part in a backup.
     static List<ClusterNode> membersOf(ClusterState state) {
         return state.nodes().values().stream()
-                .filter(node ->
-                        node.state() != NodeState.JOINING && node.state() != NodeState.DEPARTED)
+                .filter(state::servesReads)
                 .sorted(Comparator.comparing(ClusterNode::endpoint))
                 .toList();
     }

@@ -55,6 +55,8 @@ public final class ClusterCodec {
     private static final int LEVEL_THREE_STATE_FORMAT = 4;
     private static final int LEVEL_TWO_STATE_FORMAT = 3;
     private static final int INITIAL_STATE_FORMAT = 2; // written at the initial feature level
+    static final int REGISTER = 2;
+    static final int START_LEAVE = 4;
     private static final int RAISE_FEATURE_LEVEL = 13;
     private static final int CHANGE_SETTING = 35;
     private static final int CHANGE_JOBS = 40;
@@ -76,12 +78,15 @@ public final class ClusterCodec {
     }
 
     public static byte[] encode(ClusterTransformation transformation) {
-        ClusterOutput out = new ClusterOutput().u8(FORMAT);
+        return write(new ClusterOutput().u8(FORMAT), transformation).toBytes();
+    }
+
+    static ClusterOutput write(ClusterOutput out, ClusterTransformation transformation) {
         switch (transformation) {
             case ChangeSchema(var change) -> out.u8(1).bytes(SchemaCodec.encode(change));
-            case Register(ClusterNode node) -> out.u8(2).node(node);
+            case Register(ClusterNode node) -> out.u8(REGISTER).node(node);
             case FinishJoin(UUID hostId) -> out.u8(3).uuid(hostId);
-            case StartLeave(UUID hostId) -> out.u8(4).uuid(hostId);
+            case StartLeave(UUID hostId) -> out.u8(START_LEAVE).uuid(hostId);
             case Remove(UUID hostId) -> out.u8(5).uuid(hostId);
             case Update(UUID hostId, var endpoint, var nativeEndpoint, String release) ->
                     out.u8(6)
@@ -106,8 +111,9 @@ public final class ClusterCodec {
                     jobs(out.u8(CHANGE_JOBS), stored).list(removed, ClusterOutput::text);
             case ClusterTransformation.Operation change -> TopologyCodec.write(out, change);
             case ClusterTransformation.Scaling change -> TopologyCodec.write(out, change);
+            case ClusterTransformation.HandoverChange change -> HandoverCodec.write(out, change);
         }
-        return out.toBytes();
+        return out;
     }
 
     /// @param before the schema that it will be applied to: it knows the user types
@@ -115,46 +121,51 @@ public final class ClusterCodec {
     public static ClusterTransformation decode(ByteBuffer bytes, Schema before) {
         ClusterInput in = new ClusterInput(bytes);
         int _ = in.format(FORMAT);
-        int kind = in.u8("the kind");
-        ClusterTransformation result =
-                switch (kind) {
-                    case 1 -> schemaChange(in, before);
-                    case 2 -> register(in);
-                    case 3 -> new FinishJoin(in.uuid("a host id"));
-                    case 4 -> new StartLeave(in.uuid("a host id"));
-                    case 5 -> new Remove(in.uuid("a host id"));
-                    case 6 ->
-                            new Update(
-                                    in.uuid("a host id"),
-                                    in.endpoint("an address"),
-                                    in.endpoint("an address for clients"),
-                                    in.text("a release", NAME_BYTES_MAX));
-                    case 7 -> new AddMember(in.uuid("a host id"));
-                    case 8 -> new RemoveMember(in.uuid("a host id"));
-                    case 9 -> new PlaceRows();
-                    case 10 -> new TakeOver(in.uuid("a host id"));
-                    case 11 -> new Relocate(in.text("a keyspace", NAME_BYTES_MAX));
-                    case 12 -> new CancelLeave(in.uuid("a host id"));
-                    case RAISE_FEATURE_LEVEL -> new RaiseFeatureLevel(featureLevel(in));
-                    case 24 -> new ClusterTransformation.ChangeRoles(RoleCodec.readChanges(in));
-                    case 25 ->
-                            new ClusterTransformation.CreateWithGrants(
-                                    schemaChange(in, before).change(), RoleCodec.readChanges(in));
-                    case CHANGE_SETTING ->
-                            new ClusterTransformation.ChangeSetting(
-                                    in.text("a setting", NAME_BYTES_MAX), settingValue(in));
-                    case CHANGE_JOBS ->
-                            new ClusterTransformation.ChangeJobs(
-                                    jobs(in),
-                                    in.list(
-                                            "jobs",
-                                            Automation.JOBS_MAX,
-                                            2,
-                                            () -> in.text("a job's id", NAME_BYTES_MAX)));
-                    default -> TopologyCodec.read(in, kind);
-                };
+        ClusterTransformation result = read(in, in.u8("the kind"), before);
         in.expectEnd();
         return result;
+    }
+
+    private static ClusterTransformation read(ClusterInput in, int kind, Schema before) {
+        if (kind >= HandoverCodec.IN_STEPS && kind <= HandoverCodec.TAKE_BACK) {
+            return HandoverCodec.read(in, kind, start -> read(in, start, before));
+        }
+        return switch (kind) {
+            case 1 -> schemaChange(in, before);
+            case REGISTER -> register(in);
+            case 3 -> new FinishJoin(in.uuid("a host id"));
+            case START_LEAVE -> new StartLeave(in.uuid("a host id"));
+            case 5 -> new Remove(in.uuid("a host id"));
+            case 6 ->
+                    new Update(
+                            in.uuid("a host id"),
+                            in.endpoint("an address"),
+                            in.endpoint("an address for clients"),
+                            in.text("a release", NAME_BYTES_MAX));
+            case 7 -> new AddMember(in.uuid("a host id"));
+            case 8 -> new RemoveMember(in.uuid("a host id"));
+            case 9 -> new PlaceRows();
+            case 10 -> new TakeOver(in.uuid("a host id"));
+            case 11 -> new Relocate(in.text("a keyspace", NAME_BYTES_MAX));
+            case 12 -> new CancelLeave(in.uuid("a host id"));
+            case RAISE_FEATURE_LEVEL -> new RaiseFeatureLevel(featureLevel(in));
+            case 24 -> new ClusterTransformation.ChangeRoles(RoleCodec.readChanges(in));
+            case 25 ->
+                    new ClusterTransformation.CreateWithGrants(
+                            schemaChange(in, before).change(), RoleCodec.readChanges(in));
+            case CHANGE_SETTING ->
+                    new ClusterTransformation.ChangeSetting(
+                            in.text("a setting", NAME_BYTES_MAX), settingValue(in));
+            case CHANGE_JOBS ->
+                    new ClusterTransformation.ChangeJobs(
+                            jobs(in),
+                            in.list(
+                                    "jobs",
+                                    Automation.JOBS_MAX,
+                                    2,
+                                    () -> in.text("a job's id", NAME_BYTES_MAX)));
+            default -> TopologyCodec.read(in, kind);
+        };
     }
 
     /// The feature level that an entry raises the cluster to; the initial one for all other entries.
@@ -200,7 +211,8 @@ public final class ClusterCodec {
     /// The result is in a format that every release of the state's feature level reads.
     public static byte[] encode(ClusterState state) {
         PagingKey key = state.roles().pagingKey();
-        boolean hasJobs = !state.automation().jobs().isEmpty();
+        boolean hasJobs =
+                !state.automation().jobs().isEmpty() || !state.operations().handovers().isEmpty();
         assert !hasJobs || state.featureLevel() >= FeatureLevel.TEN;
         boolean hasSettings =
                 hasJobs
@@ -251,6 +263,7 @@ public final class ClusterCodec {
                     ClusterOutput::text,
                     (to, entry) -> settingValue(to, entry.value()).i64(entry.epoch()));
             TopologyCodec.writeFailovers(all, state.operations());
+            HandoverCodec.write(all, state.operations().handovers());
         }
         return all.toBytes();
     }
@@ -368,8 +381,8 @@ public final class ClusterCodec {
         }
         automation = hasJobs ? automation.withJobs(jobs(in), List.of()) : automation;
         ClusterSettings settings = hasSettings ? settings(in) : ClusterSettings.NONE;
-        if (hasSettings && in.hasRemaining()) {
-            operations = TopologyCodec.withFailovers(operations, in);
+        if (hasSettings) {
+            operations = TopologyCodec.withLastParts(operations, in, hasJobs);
         }
         in.expectEnd();
         TreeMap<UUID, ClusterNode> byId = new TreeMap<>();

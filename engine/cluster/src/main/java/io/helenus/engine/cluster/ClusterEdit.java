@@ -103,6 +103,13 @@ final class ClusterEdit {
         return featureLevel;
     }
 
+    /// Applies the transformation of an entry.
+    void applyWhole(ClusterTransformation transformation) {
+        apply(transformation);
+        topology.handovers().finish();
+    }
+
+    /// Applies a transformation, which may be a part of another.
     void apply(ClusterTransformation transformation) {
         requireLevel(transformation.requiredFeatureLevel());
         switch (transformation) {
@@ -124,6 +131,7 @@ final class ClusterEdit {
                 advance(hostId, NodeState.LEAVING, NodeState.NORMAL, NodeState.ARRIVED);
             }
             case CancelLeave(UUID hostId) -> {
+                topology.onCancelLeave(require(hostId));
                 advance(hostId, NodeState.NORMAL, NodeState.LEAVING, NodeState.LEAVING);
                 topology.onNormal(hostId);
             }
@@ -144,6 +152,7 @@ final class ClusterEdit {
             case PlaceRows() -> replication.placeRows();
             case Relocate(String group) -> replication.advance(group);
             case ClusterTransformation.Operation change -> topology.apply(change);
+            case ClusterTransformation.HandoverChange change -> topology.handovers().apply(change);
             case StartGroupJoin(var joining) -> topology.group().startJoin(joining);
             case StartGroupLeave(var hostIds) -> topology.group().startLeave(hostIds);
             case StartShift(var tokens) -> topology.group().startShift(tokens);

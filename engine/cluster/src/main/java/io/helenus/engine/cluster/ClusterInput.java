@@ -4,6 +4,7 @@ import io.helenus.gossip.CheckedInput;
 import io.helenus.gossip.Endpoint;
 import io.helenus.gossip.Location;
 import io.helenus.gossip.ring.TokenAllocator;
+import io.helenus.gossip.ring.TokenRange;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -102,5 +103,13 @@ public final class ClusterInput extends CheckedInput {
 
     boolean hasRemaining() {
         return remaining() > 0;
+    }
+
+    public List<TokenRange> ranges() {
+        return list(
+                "ranges",
+                4 * ClusterCodec.TOKENS_MAX, // steps divide some ranges
+                2 * Long.BYTES,
+                () -> new TokenRange(i64("a token"), i64("a token")));
     }
 }

@@ -2,7 +2,9 @@ package io.helenus.engine.cluster;
 
 import io.helenus.engine.util.binary.BinaryOutput;
 import io.helenus.gossip.Endpoint;
+import io.helenus.gossip.ring.TokenRange;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 
 /// Encodes the field types of cluster metadata; the package documents them.
 public final class ClusterOutput extends BinaryOutput<ClusterOutput> {
@@ -33,5 +35,9 @@ public final class ClusterOutput extends BinaryOutput<ClusterOutput> {
                 .u8(node.state().number())
                 .text(node.release())
                 .list(node.tokens(), ClusterOutput::i64);
+    }
+
+    public ClusterOutput ranges(List<TokenRange> ranges) {
+        return list(ranges, (out, range) -> out.i64(range.left()).i64(range.right()));
     }
 }

@@ -1,5 +1,6 @@
 package io.helenus.engine.cluster;
 
+import io.helenus.engine.schema.ReplicationGroup;
 import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.SchemaTransformation;
 import io.helenus.engine.schema.ddl.DdlPlan;
@@ -12,6 +13,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -162,8 +164,14 @@ public final class ClusterPlans {
         };
     }
 
-    /// Aborts the operation of a node, if it is of this kind and still streaming.
+    /// Aborts the operation of a node that may be dead.
     public static ClusterPlanner abort(UUID hostId, OperationKind kind) {
+        return abort(hostId, kind, _ -> false);
+    }
+
+    /// Aborts the operation of a node, if it is of this kind and still streaming. Ranges that have switched are streamed back.
+    public static ClusterPlanner abort(
+            UUID hostId, OperationKind kind, Predicate<ClusterNode> isUp) {
         return state -> {
             ClusterNode node = state.require(hostId);
             if (!kind.covers(OperationKind.of(state, node))) {
@@ -176,10 +184,45 @@ public final class ClusterPlans {
                         "Node %s has finished streaming, and reads already go to the new replicas. The %s completes by itself while its node is up"
                                 .formatted(node, kind));
             }
+            if (state.isPartlyHandedOver(node)) {
+                return takeBack(state, node, isUp.test(node));
+            }
             return node.state() == NodeState.JOINING
                     ? new ClusterTransformation.Remove(hostId)
                     : new ClusterTransformation.Abort(hostId);
         };
+    }
+
+    private static ClusterTransformation takeBack(
+            ClusterState state, ClusterNode node, boolean isUp) {
+        UUID hostId = node.hostId();
+        if (node.state() == NodeState.LEAVING) {
+            if (!isUp && state.operations().of(hostId) instanceof NodeOperation.Removal) {
+                throw new InvalidTransformationException(
+                        "Node %s is down, and would have to stream back the token ranges that others have taken over. Start it, or let the removal finish and add a new node"
+                                .formatted(node));
+            }
+            return new ClusterTransformation.Abort(hostId);
+        }
+        ReplicationGroup group = state.groupWithOneReplica();
+        if (!isUp && group != null) {
+            throw new InvalidTransformationException(
+                    "Node %s is down, and has the only replica of a part of %s. Start it, or give up those rows with 'helenus node removenode %s'"
+                            .formatted(node, group, hostId));
+        }
+        if (state.operations().of(hostId) instanceof NodeOperation.Replacement) {
+            if (isUp) {
+                throw new InvalidTransformationException(
+                        "Node %s already serves token ranges of the dead node that it replaces. Let it finish, and decommission it then"
+                                .formatted(node));
+            }
+            return new ClusterTransformation.Remove(hostId);
+        }
+        if (isUp) {
+            ReplicationChecks.requireDispensable(
+                    state.preview(new ClusterTransformation.TakeBack(hostId, false)), node, true);
+        }
+        return new ClusterTransformation.TakeBack(hostId, !isUp);
     }
 
     /// The next step of a node on its way out, up to where it hands its data over: its state becomes

@@ -9,17 +9,22 @@ import io.helenus.engine.schema.SchemaNames;
 import io.helenus.gossip.Endpoint;
 import io.helenus.gossip.Location;
 import io.helenus.gossip.ring.Placement;
+import io.helenus.gossip.ring.RangeSet;
 import io.helenus.gossip.ring.ReplicationStrategy;
 import io.helenus.gossip.ring.Ring;
 import io.helenus.gossip.ring.RingChange;
+import io.helenus.gossip.ring.RingLayout;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -56,6 +61,7 @@ public final class ClusterState {
     // Derived on first use; threads that race compute equal values.
     private volatile @Nullable Ring ring;
     private volatile @Nullable List<RingChange> ringChanges;
+    private volatile @Nullable RingLayout layout;
     private final Map<ReplicationStrategy, Placement> placements =
             new ConcurrentHashMap<>(); // never iterated
 
@@ -371,7 +377,8 @@ public final class ClusterState {
                 .toList();
     }
 
-    /// Nodes that own ranges: reads ask these.
+    /// The nodes that own the ranges of their tokens, without the steps that an operation has taken so far. Use [#readPlacement] or
+    /// [#placement] to find the replicas of a token.
     public Ring ring() {
         Ring known = ring;
         if (known == null) {
@@ -404,6 +411,55 @@ public final class ClusterState {
         return known;
     }
 
+    /// The ring and the changes that apply to each token.
+    public RingLayout layout() {
+        RingLayout known = layout;
+        if (known == null) {
+            known = RingTransitions.layout(this);
+            layout = known;
+        }
+        return known;
+    }
+
+    /// The progress of a node's operation; null if it has none, or one that takes a single step.
+    public @Nullable Handover handoverOf(ClusterNode node) {
+        return operations.handoverOf(node.hostId());
+    }
+
+    /// Whether some of the ranges of a joining or leaving node have switched to their new replicas, but not all.
+    public boolean isPartlyHandedOver(ClusterNode node) {
+        Handover handover = handoverOf(node);
+        return handover != null && isStreamingFor(node) && !handover.switched().isEmpty();
+    }
+
+    /// Whether a node is in the ring of any token, so that reads may go to it.
+    public boolean servesReads(ClusterNode node) {
+        return node.state().ownsRanges() || isPartlyHandedOver(node);
+    }
+
+    /// Whether clients learn of a node and its tokens. They get a joining node's final tokens as soon as it serves reads, because most
+    /// drivers do not reread them. A node that it replaces has the same tokens.
+    public boolean isKnownToClients(ClusterNode node) {
+        UUID replacement = operations.replacementOf(node.hostId());
+        return (node.state() != NodeState.JOINING || isPartlyHandedOver(node))
+                && (replacement == null || !servesReads(require(replacement)));
+    }
+
+    /// The step that is to be streamed now; null if the operation that goes first has none open, is paused, or takes a single step.
+    public Handover.@Nullable Step streamingStep() {
+        ClusterNode subject = operations.handovers().isEmpty() ? null : nextToMove();
+        Handover handover = subject == null ? null : handoverOf(subject);
+        return handover == null || handover.isPaused() ? null : handover.current();
+    }
+
+    /// A group that loses rows with any of its nodes; null if there is none.
+    public @Nullable ReplicationGroup groupWithOneReplica() {
+        return placedGroups().stream()
+                .filter(group -> readBy(group).totalFactor() == 1)
+                .findFirst()
+                .orElse(null);
+    }
+
     /// Whether a table's own replication has settled without a node's data centre, so that the node must keep nothing of it.
     public boolean excludes(UUID table, UUID hostId) {
         ReplicationGroup group = schema.groupOf(table);
@@ -419,7 +475,12 @@ public final class ClusterState {
     /// The natural and pending replicas of a replication. It is computed once, because thousands of groups may share it.
     public Placement placement(ReplicationParams replication) {
         return placements.computeIfAbsent(
-                replication.onRing(), strategy -> Placement.of(ring(), ringChanges(), strategy));
+                replication.onRing(), strategy -> Placement.of(layout(), strategy));
+    }
+
+    /// The natural replicas of a replication, in ranges that no pending replica divides.
+    public Placement readPlacement(ReplicationParams replication) {
+        return Placement.of(layout().withoutChanges(), replication.onRing());
     }
 
     /// Whether the bootstrap, replacement, decommission, removal or move of a node is in its streaming phase.
@@ -429,14 +490,35 @@ public final class ClusterState {
 
     /// Whether streaming that was planned for an earlier state still has the right ranges, sources and targets.
     public boolean streamsAs(ClusterState earlier) {
-        return ring().equals(earlier.ring())
-                && ringChanges().equals(earlier.ringChanges())
-                && operations.equals(earlier.operations);
+        return StreamedLayout.Movement.of(this).equals(StreamedLayout.Movement.of(earlier));
     }
 
     /// The ring after the operation of a node that [is streaming][#isStreamingFor].
     public Ring ringAfter(ClusterNode node) {
         return Objects.requireNonNull(RingTransitions.change(this, node)).applyTo(ring());
+    }
+
+    /// The natural replicas once the operation of a node that is streaming has also switched some tokens.
+    public RingLayout layoutAfter(ClusterNode node, RangeSet tokens) {
+        Handover handover = handoverOf(node);
+        return layout().withoutChanges()
+                .with(
+                        Objects.requireNonNull(RingTransitions.change(this, node)),
+                        handover == null ? tokens : tokens.minus(handover.switched()),
+                        RangeSet.EMPTY);
+    }
+
+    /// The ring once all operations in progress have ended.
+    public Ring eventualRing() {
+        Ring eventual = ring();
+        Set<RingChange> applied = new HashSet<>(); // never iterated
+        for (ClusterNode node : nodes.values()) {
+            RingChange change = isStreamingFor(node) ? RingTransitions.change(this, node) : null;
+            if (change != null && applied.add(change)) {
+                eventual = change.applyTo(eventual);
+            }
+        }
+        return eventual;
     }
 
     /// All tokens that are taken, those of joining nodes included.
@@ -512,6 +594,12 @@ public final class ClusterState {
                 edit.featureLevel());
     }
 
+    /// The state that a transformation would lead to, for planning.
+    public ClusterState preview(ClusterTransformation change) {
+        ByteBuffer bytes = ByteBuffer.wrap(ClusterCodec.encode(change));
+        return apply(new LogEntry(epoch + 1, hash, lastProposer, bytes));
+    }
+
     /// Throws what [#apply] would.
     public void requireApplicable(LogEntry entry) {
         ClusterEdit _ = edit(entry);
@@ -527,7 +615,7 @@ public final class ClusterState {
                     "proposal %s is in the log already".formatted(entry.proposalId()));
         }
         ClusterEdit edit = new ClusterEdit(this);
-        edit.apply(ClusterCodec.decode(entry.transformation(), schema));
+        edit.applyWhole(ClusterCodec.decode(entry.transformation(), schema));
         return edit;
     }
 

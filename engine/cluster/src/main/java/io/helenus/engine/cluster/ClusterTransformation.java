@@ -5,6 +5,7 @@ import io.helenus.engine.schema.SchemaCodec;
 import io.helenus.engine.schema.SchemaTransformation;
 import io.helenus.engine.storage.metadatalog.Obligation;
 import io.helenus.gossip.Endpoint;
+import io.helenus.gossip.ring.RangeSet;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -131,7 +132,8 @@ public sealed interface ClusterTransformation {
     /// Gives a moving node its new token or, if it has that already, ends the move.
     record AdvanceMove(UUID hostId) implements Operation {}
 
-    /// Aborts a decommission, removal or move that is still streaming. Its driver does not start it again.
+    /// Aborts a decommission, removal or move that is still streaming. Its driver does not start it again. A node that has lost
+    /// ranges becomes `JOINING`, and streams them back.
     record Abort(UUID hostId) implements Operation {}
 
     /// Declares a node permanently dead. It keeps its tokens until it is replaced or removed.
@@ -155,6 +157,48 @@ public sealed interface ClusterTransformation {
 
     /// Reverts a [WithdrawReplicas], unless the group has replicas there again or another strategy.
     record RestoreReplicas(String datacenter, String group) implements FailoverStep {}
+
+    /// A change of a [Handover]. Any member of a group stands for all.
+    sealed interface HandoverChange extends ClusterTransformation {
+        @Override
+        default int requiredFeatureLevel() {
+            return FeatureLevel.TEN;
+        }
+    }
+
+    /// Starts an operation with no pending replicas, so that it can take its ranges in steps.
+    record InSteps(ClusterTransformation start) implements HandoverChange {
+        /// A node whose operation a transformation starts; null if it starts none that can take steps.
+        public static @Nullable UUID subject(ClusterState state, ClusterTransformation start) {
+            UUID hostId =
+                    switch (start) {
+                        case Register(ClusterNode node) -> node.hostId();
+                        case StartReplace(ClusterNode node, _) -> node.hostId();
+                        case StartLeave(UUID leaving) -> leaving;
+                        case StartRemove(UUID dead, _) -> dead;
+                        case StartGroupJoin(var all) when !all.isEmpty() -> all.getFirst().hostId();
+                        case StartGroupLeave(var all) when !all.isEmpty() -> all.getFirst();
+                        default -> null;
+                    };
+            ClusterNode node = hostId == null ? null : state.node(hostId);
+            return node == null || node.state() == NodeState.NORMAL ? hostId : null;
+        }
+    }
+
+    /// Makes the new replicas of some ranges pending.
+    record OpenStep(UUID hostId, RangeSet ranges) implements HandoverChange {}
+
+    /// Switches the reads of the current step to its new replicas. [TakeOver] or [AdvanceGroup] does that for the last step.
+    record SwitchStep(UUID hostId) implements HandoverChange {}
+
+    /// Removes the pending replicas of the oldest step: the old ones if it has switched, otherwise the new ones.
+    record EndStep(UUID hostId) implements HandoverChange {}
+
+    /// Stops or resumes the streaming of an operation.
+    record PauseHandover(UUID hostId, boolean isPaused) implements HandoverChange {}
+
+    /// Turns a bootstrap that has taken ranges over into a decommission, or into a removal if its node is dead.
+    record TakeBack(UUID hostId, boolean isDead) implements HandoverChange {}
 
     /// A change of the cluster's group or of its [Automation].
     sealed interface Scaling extends ClusterTransformation {}

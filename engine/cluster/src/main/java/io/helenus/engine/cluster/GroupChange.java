@@ -17,6 +17,7 @@ public final class GroupChange implements StagedChange {
     private final Predicate<ClusterNode> isUp;
     private volatile @Nullable StreamedLayout streamed;
     private volatile @Nullable StreamedLayout settled;
+    private volatile boolean hasYielded;
 
     public GroupChange(Predicate<ClusterNode> isUp) {
         this.isUp = isUp;
@@ -34,11 +35,14 @@ public final class GroupChange implements StagedChange {
         }
         if (!group.contains(first)) {
             streamed = null; // another operation has ended the streaming early
+            hasYielded = true;
             return MembershipChange.waitFor(state, first);
         }
         Set<UUID> hostIds = group.stream().map(ClusterNode::hostId).collect(Collectors.toSet());
         if (first.state() == NodeState.LEAVING
-                && ReplicationChecks.servedOnlyBy(state, hostIds) != null) {
+                && (ReplicationChecks.servedOnlyBy(state, hostIds) != null
+                        || (hasYielded
+                                && ReplicationChecks.shortageWithout(state, hostIds) != null))) {
             return new Change(new ClusterTransformation.Abort(first.hostId()));
         }
         for (ClusterNode node : group) {
@@ -46,6 +50,10 @@ public final class GroupChange implements StagedChange {
                 return MembershipChange.keepingMajority(
                         state, replaceMetadataMember(state, node), isUp);
             }
+        }
+        Wait pause = MembershipChange.pauseOf(state, first);
+        if (pause != null) {
+            return pause;
         }
         StreamedLayout layout = streamed;
         if (layout == null || !layout.isStillOf(state)) {

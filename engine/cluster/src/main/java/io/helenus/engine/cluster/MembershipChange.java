@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 /// | leaving | the node | the new replicas | streaming to the new replicas |
 /// | departed | the new replicas | the node | the handover of its hints and batchlog |
 ///
+/// A large operation passes through these phases for one [step][Handover] of its ranges after another, while its node stays joining or
+/// leaving. The node's state changes with the last step.
+///
 /// A replacement is a bootstrap whose only old replica is the dead node; that node is departed once the new one has
 /// arrived. Only one node or [group][GroupChange] streams at a time, and operations on dead nodes go first, because others may be waiting for
 /// that node. A cluster without user tables does not wait. [ReplicationChecks] orders these operations with replication
@@ -38,6 +41,7 @@ public final class MembershipChange implements StagedChange {
     private volatile long registeredEpoch;
 
     private volatile boolean isWithdrawn;
+    private volatile boolean hasYielded;
     private volatile boolean isForced = true;
     private volatile Predicate<ClusterNode> isUp = _ -> true;
 
@@ -143,6 +147,9 @@ public final class MembershipChange implements StagedChange {
             return first == null ? change(registration.plan(state)) : first;
         }
         registeredEpoch = state.epoch();
+        if (node.state().shown() == NodeState.LEAVING) {
+            return DONE; // a bootstrap that is taken back goes on as a decommission
+        }
         if (state.operations().isInGroup(hostId)) {
             return waitForGroup(state, node);
         }
@@ -156,6 +163,7 @@ public final class MembershipChange implements StagedChange {
                     yield new Change(new ClusterTransformation.FinishJoin(hostId));
                 }
                 requirePlaced(state, true);
+                settled = null; // an aborted decommission makes a node join a second time
                 yield move(state);
             }
             case ARRIVED -> settle(state, node, new ClusterTransformation.FinishJoin(hostId));
@@ -197,12 +205,14 @@ public final class MembershipChange implements StagedChange {
         if (!state.isStreamingFor(other)) {
             return waitFor(state, other);
         }
+        // It resumes afterwards.
+        boolean yields = other.state() == NodeState.JOINING || state.isPartlyHandedOver(other);
         return switch (state.operations().of(other.hostId())) {
             case null ->
-                    other.state() == NodeState.JOINING
-                            ? null // it yields, and resumes afterwards
+                    yields
+                            ? null
                             : new Change(new ClusterTransformation.CancelLeave(other.hostId()));
-            case NodeOperation.InGroup _ when other.state() == NodeState.JOINING -> null;
+            case NodeOperation.InGroup _ when yields -> null;
             case NodeOperation.Move _, NodeOperation.InGroup _ ->
                     new Change(new ClusterTransformation.Abort(other.hostId()));
             case NodeOperation.Removal _, NodeOperation.Replacement _ ->
@@ -241,12 +251,15 @@ public final class MembershipChange implements StagedChange {
         }
         boolean hasTables = state.hasUserTables();
         return switch (node.state()) {
-            case JOINING -> new Change(new ClusterTransformation.Remove(hostId));
+            case JOINING -> dropJoiner(state, node);
             case NORMAL, ARRIVED -> startLeave(state, node, hasTables);
             case LEAVING -> {
                 beginEpoch = Math.min(beginEpoch, state.epoch());
                 if (remover != null && operation == null) {
-                    yield new Change(new ClusterTransformation.StartRemove(hostId, remover));
+                    yield removeLeaving(state, node, remover);
+                }
+                if (operation == null && state.isPartlyHandedOver(node) && isNeeded(state, node)) {
+                    yield new Change(new ClusterTransformation.Abort(hostId));
                 }
                 if (remover == null
                         && operation == null
@@ -266,6 +279,37 @@ public final class MembershipChange implements StagedChange {
         };
     }
 
+    /// A joining node that has taken ranges over gives them back first.
+    private Step dropJoiner(ClusterState state, ClusterNode node) {
+        if (!state.isPartlyHandedOver(node)) {
+            return new Change(new ClusterTransformation.Remove(hostId));
+        }
+        Step first = remover == null ? null : overtake(state, node);
+        beginEpoch = Math.min(beginEpoch, state.epoch());
+        return first == null
+                ? new Change(new ClusterTransformation.TakeBack(hostId, remover != null))
+                : first;
+    }
+
+    /// Its decommission may have yielded to an operation that now waits for this node.
+    private Step removeLeaving(ClusterState state, ClusterNode node, UUID coordinator) {
+        Step first = state.isPartlyHandedOver(node) ? overtake(state, node) : null;
+        return first == null
+                ? new Change(new ClusterTransformation.StartRemove(hostId, coordinator))
+                : first;
+    }
+
+    /// Whether a keyspace has come to depend on a leaving node, for example by the removal of another one.
+    private boolean isNeeded(ClusterState state, ClusterNode node) {
+        if (ReplicationChecks.servedOnlyBy(state, Set.of(hostId)) != null) {
+            return true;
+        }
+        return hasYielded
+                && !isForced
+                && node.equals(state.nextToMove())
+                && ReplicaShortage.without(node, state) != null;
+    }
+
     /// The group's driver takes all steps but the handover. The removal of a dead member ends a group that depends on it.
     private Step leaveGroup(ClusterState state, ClusterNode node) {
         if (GroupChange.owesHandover(state, node)) {
@@ -275,7 +319,10 @@ public final class MembershipChange implements StagedChange {
             return waitForGroup(state, node);
         }
         if (node.state() == NodeState.JOINING) {
-            return new Change(new ClusterTransformation.Remove(hostId));
+            return dropJoiner(state, node);
+        }
+        if (state.isPartlyHandedOver(node)) {
+            return removeLeaving(state, node, remover);
         }
         beginEpoch = Long.MAX_VALUE; // this abort is not the operator's
         return new Change(new ClusterTransformation.Abort(hostId));
@@ -352,12 +399,27 @@ public final class MembershipChange implements StagedChange {
         if (next != null && !next.hostId().equals(hostId)) {
             // Streaming has ended early, and cancelling a decommission restores the same layout.
             moved = null;
+            hasYielded = true;
             return waitFor(state, next);
+        }
+        Wait pause = pauseOf(state, state.require(hostId));
+        if (pause != null) {
+            return pause;
         }
         StreamedLayout known = moved;
         return known != null && known.isStillOf(state)
                 ? new Change(new ClusterTransformation.TakeOver(hostId))
                 : new MoveRows(state);
+    }
+
+    /// Null unless an operator has paused the operation of a node.
+    static @Nullable Wait pauseOf(ClusterState state, ClusterNode node) {
+        Handover handover = state.handoverOf(node);
+        return handover == null || !handover.isPaused() || handover.isSettling()
+                ? null
+                : new Wait(
+                        "The %s of node %s is paused; 'helenus node resumehandover' resumes it"
+                                .formatted(OperationKind.of(state, node), node));
     }
 
     private Step settle(ClusterState state, ClusterNode node, ClusterTransformation then) {

@@ -56,6 +56,10 @@ public final class MoveChange implements StagedChange {
         if (move.hasStreamed()) {
             return isSettled ? advance : new Settle(state);
         }
+        ClusterNode first = state.nextToMove();
+        if (first != null && !first.equals(node)) {
+            return MembershipChange.waitFor(state, first);
+        }
         StreamedLayout layout = streamed;
         return layout != null && layout.isStillOf(state) ? advance : new MoveRows(state);
     }

@@ -16,7 +16,7 @@ public record ReplicaShortage(ReplicationGroup group, int factor, int nodes) {
         int all = 0;
         int near = 0;
         for (ClusterNode node : state.nodes().values()) {
-            if (node.state() == NodeState.NORMAL) {
+            if (node.state() == NodeState.NORMAL || node.equals(leaving)) {
                 all++;
                 near += node.location().dataCenter().equals(dataCenter) ? 1 : 0;
             }

@@ -97,21 +97,28 @@ public final class ReplicationChecks {
     /// Refuses the decommission of a group after which a range would have fewer replicas. A whole quorum may be among the
     /// leaving nodes, so each of them needs a successor.
     static void requireFullReplicationWithout(ClusterState state, Set<UUID> leaving) {
+        String shortage = shortageWithout(state, leaving);
+        if (shortage != null) {
+            throw new InvalidTransformationException(shortage);
+        }
+    }
+
+    /// Why the other nodes cannot take over all replicas of some; null if they can.
+    static @Nullable String shortageWithout(ClusterState state, Set<UUID> leaving) {
         Ring after = state.ring().filter(member -> !leaving.contains(member.hostId()));
         if (after.members().isEmpty()) {
-            throw new InvalidTransformationException(
-                    "At least one node has to stay in the cluster");
+            return "At least one node has to stay in the cluster";
         }
         for (ReplicationGroup group : state.placedGroups()) {
             ReplicationStrategy strategy = group.replication().onRing();
             int had = Placement.of(state.ring(), strategy).naturalOfRange(0).size();
             int left = Placement.of(after, strategy).naturalOfRange(0).size();
             if (left < had) {
-                throw new InvalidTransformationException(
-                        "Not enough live nodes to maintain replication factor in %s: %s of its %s replicas would remain. Name fewer nodes, or lower the replication factor first"
-                                .formatted(group, left, had));
+                return "Not enough live nodes to maintain replication factor in %s: %s of its %s replicas would remain. Name fewer nodes, or lower the replication factor first"
+                        .formatted(group, left, had);
             }
         }
+        return null;
     }
 
     /// Refuses a replication change that would abandon the writes of a data centre, because no streaming would read them

@@ -1,9 +1,14 @@
 package io.helenus.engine.cluster;
 
+import io.helenus.gossip.ring.RangeSet;
 import io.helenus.gossip.ring.Ring;
 import io.helenus.gossip.ring.RingChange;
+import io.helenus.gossip.ring.RingLayout;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
@@ -30,6 +35,31 @@ final class RingTransitions {
             changes.add(groupChange(state));
         }
         return List.copyOf(changes);
+    }
+
+    /// The changes that take a single step apply to all tokens, and the others to the tokens that their handover has reached.
+    static RingLayout layout(ClusterState state) {
+        if (state.operations().handovers().isEmpty()) {
+            return RingLayout.of(state.ring(), state.ringChanges());
+        }
+        Map<RingChange, ClusterNode> inSteps = new LinkedHashMap<>();
+        for (ClusterNode node : state.nodes().values()) {
+            RingChange change = state.handoverOf(node) == null ? null : change(state, node);
+            if (change != null) {
+                inSteps.putIfAbsent(change, node);
+            }
+        }
+        List<RingChange> whole = new ArrayList<>(state.ringChanges());
+        whole.removeAll(inSteps.keySet());
+        RingLayout layout = RingLayout.of(state.ring(), whole);
+        for (Map.Entry<RingChange, ClusterNode> each : inSteps.entrySet()) {
+            Handover handover = Objects.requireNonNull(state.handoverOf(each.getValue()));
+            // After the last switch, the state's ring is the new one for all tokens.
+            RangeSet switched =
+                    isStreaming(state, each.getValue()) ? handover.switched() : RangeSet.EMPTY;
+            layout = layout.with(each.getKey(), switched, handover.pending());
+        }
+        return layout;
     }
 
     private static RingChange groupChange(ClusterState state) {
@@ -102,9 +132,16 @@ final class RingTransitions {
             return 0;
         }
         if (!isStreaming(state, node)) {
-            return 3;
+            return 5;
         }
-        return OperationKind.of(state, node) == OperationKind.BOOTSTRAP ? 1 : 2;
+        // Operations on dead nodes go first, because the others may be waiting for those nodes.
+        return switch (Objects.requireNonNull(OperationKind.of(state, node))) {
+            case REMOVAL, REPLACEMENT -> 4;
+            case MOVE, BALANCING -> 3;
+            // One that takes a single step has pending replicas until it ends.
+            case DECOMMISSION -> state.handoverOf(node) == null ? 3 : 2;
+            case BOOTSTRAP -> 1;
+        };
     }
 
     /// @throws IllegalArgumentException if tokens or addresses collide, or an operation does not fit the ring
@@ -117,5 +154,6 @@ final class RingTransitions {
             }
         }
         var _ = groupChange(state).applyTo(state.ring());
+        var _ = state.layout();
     }
 }

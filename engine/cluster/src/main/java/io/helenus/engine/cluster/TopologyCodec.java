@@ -166,10 +166,11 @@ final class TopologyCodec {
                 byHostId(in, "operations", () -> operation(in)),
                 byHostId(in, "aborts", () -> in.i64("an epoch")),
                 hostIds(in, "lost nodes", LOST_MAX),
+                new TreeMap<>(),
                 new TreeMap<>());
     }
 
-    /// The last part of a state, which is absent without a failover.
+    /// A part at the end of a state, which is absent without a failover.
     static void writeFailovers(ClusterOutput out, TopologyOperations operations) {
         if (!operations.failovers().isEmpty()) {
             out.u8(FAIL_OVER)
@@ -183,22 +184,36 @@ final class TopologyCodec {
                 .bool(failover.isReturning());
     }
 
-    static TopologyOperations withFailovers(TopologyOperations operations, ClusterInput in) {
-        int part = in.u8("the kind of a part");
-        if (part != FAIL_OVER) {
-            throw in.wrong("ends part %s, which is unknown".formatted(part));
+    /// Reads the optional parts at the end of a state.
+    static TopologyOperations withLastParts(
+            TopologyOperations operations, ClusterInput in, boolean mayHaveHandovers) {
+        SortedMap<String, Failover> failovers = new TreeMap<>();
+        SortedMap<UUID, Handover> handovers = new TreeMap<>();
+        int previous = 0;
+        while (in.hasRemaining()) {
+            int part = in.u8("the kind of a part");
+            if (part == FAIL_OVER && previous < part) {
+                failovers = byName(in, "failovers", () -> failover(in));
+            } else if (part == HandoverCodec.IN_STEPS && previous < part && mayHaveHandovers) {
+                handovers = HandoverCodec.readHandovers(in);
+            } else {
+                throw in.wrong("ends part %s, which is unknown".formatted(part));
+            }
+            previous = part;
         }
-        Supplier<Failover> failover =
-                () ->
-                        new Failover(
-                                hostIds(in, "lost nodes", LOST_MAX),
-                                byName(in, "keyspaces", () -> factor(in)),
-                                in.flag("whether it returns"));
         return new TopologyOperations(
                 operations.inProgress(),
                 operations.abortEpochs(),
                 operations.lost(),
-                byName(in, "failovers", failover));
+                failovers,
+                handovers);
+    }
+
+    private static Failover failover(ClusterInput in) {
+        return new Failover(
+                hostIds(in, "lost nodes", LOST_MAX),
+                byName(in, "keyspaces", () -> factor(in)),
+                in.flag("whether it returns"));
     }
 
     private static int factor(ClusterInput in) {

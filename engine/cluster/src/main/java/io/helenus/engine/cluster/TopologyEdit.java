@@ -31,6 +31,7 @@ final class TopologyEdit {
     private final SortedMap<UUID, Long> abortEpochs;
     private final SortedSet<UUID> lost;
     private final SortedMap<String, Failover> failovers;
+    private final HandoverEdit handovers;
 
     TopologyEdit(ClusterState before, ClusterEdit edit) {
         this.before = before;
@@ -39,10 +40,16 @@ final class TopologyEdit {
         abortEpochs = new TreeMap<>(before.operations().abortEpochs());
         lost = new TreeSet<>(before.operations().lost());
         failovers = new TreeMap<>(before.operations().failovers());
+        handovers = new HandoverEdit(before, edit, inProgress);
     }
 
     TopologyOperations operations() {
-        return new TopologyOperations(inProgress, abortEpochs, lost, failovers);
+        return new TopologyOperations(
+                inProgress, abortEpochs, lost, failovers, handovers.handovers());
+    }
+
+    HandoverEdit handovers() {
+        return handovers;
     }
 
     GroupEdit group() {
@@ -53,6 +60,7 @@ final class TopologyEdit {
         switch (change) {
             case StartReplace(ClusterNode node, UUID replaced) -> startReplace(node, replaced);
             case StartRemove(UUID hostId, UUID coordinator) -> {
+                handovers.onStartRemove(edit.require(hostId));
                 if (edit.require(hostId).state() != NodeState.LEAVING) {
                     edit.apply(new ClusterTransformation.StartLeave(hostId));
                 }
@@ -117,6 +125,12 @@ final class TopologyEdit {
     }
 
     private void abort(ClusterNode node) {
+        if (node.state() == NodeState.LEAVING && before.isPartlyHandedOver(node)) {
+            handovers.rejoin(node);
+            (before.operations().isInGroup(node.hostId()) ? before.group() : List.of(node))
+                    .forEach(each -> abortEpochs.put(each.hostId(), before.epoch() + 1));
+            return;
+        }
         if (before.operations().isInGroup(node.hostId())
                 && before.isStreamingFor(node)
                 && node.state() != NodeState.JOINING) {
@@ -277,6 +291,14 @@ final class TopologyEdit {
         OperationChecks.requireIdle(before, node);
     }
 
+    /// Only an abort streams lost ranges back.
+    void onCancelLeave(ClusterNode node) {
+        if (before.isPartlyHandedOver(node)) {
+            throw new InvalidTransformationException(
+                    "Node %s has handed token ranges over already".formatted(node));
+        }
+    }
+
     void requireEligibleMember(ClusterNode node) {
         if (lost.contains(node.hostId()) || before.operations().isWrittenOff(node.hostId())) {
             throw new InvalidTransformationException(
@@ -317,7 +339,8 @@ final class TopologyEdit {
         boolean isDecommissioned =
                 node.state() == NodeState.DEPARTED
                         && !(inProgress.get(node.hostId()) instanceof NodeOperation.Removal);
-        if (!isDecommissioned && node.state() != NodeState.JOINING) {
+        boolean isPartial = before.isPartlyHandedOver(node);
+        if (!isDecommissioned && (node.state() != NodeState.JOINING || isPartial)) {
             onLoss(node.hostId());
         }
         abortEpochs.remove(node.hostId());
@@ -332,6 +355,9 @@ final class TopologyEdit {
                                     node.endpoint(), node.nativeEndpoint(), dead.release())
                             : dead);
             abortEpochs.put(deadId, before.epoch() + 1);
+            if (isPartial) { // it has got neither writes nor hints, and must not count in a quorum
+                declareLost(deadId);
+            }
         }
     }
 

@@ -18,14 +18,22 @@ import org.jspecify.annotations.Nullable;
 /// @param lost the nodes that an operator has declared permanently dead. They stay in this set after their
 ///     removal, so that one that returns is still recognised.
 /// @param failovers by data centre, from [FeatureLevel#NINE] on
+/// @param handovers by the host id of their node, or zero for the group's; from [FeatureLevel#TEN] on
 public record TopologyOperations(
         SortedMap<UUID, NodeOperation> inProgress,
         SortedMap<UUID, Long> abortEpochs,
         SortedSet<UUID> lost,
-        SortedMap<String, Failover> failovers) {
+        SortedMap<String, Failover> failovers,
+        SortedMap<UUID, Handover> handovers) {
+    private static final UUID GROUP = new UUID(0, 0);
+
     static final TopologyOperations NONE =
             new TopologyOperations(
-                    new TreeMap<>(), new TreeMap<>(), new TreeSet<>(), new TreeMap<>());
+                    new TreeMap<>(),
+                    new TreeMap<>(),
+                    new TreeSet<>(),
+                    new TreeMap<>(),
+                    new TreeMap<>());
 
     /// A data centre that was declared lost, until its failback has finished; see [io.helenus.engine.maintenance.failover].
     ///
@@ -54,6 +62,21 @@ public record TopologyOperations(
         abortEpochs = Collections.unmodifiableSortedMap(new TreeMap<>(abortEpochs));
         lost = Collections.unmodifiableSortedSet(new TreeSet<>(lost));
         failovers = Collections.unmodifiableSortedMap(new TreeMap<>(failovers));
+        handovers = Collections.unmodifiableSortedMap(new TreeMap<>(handovers));
+    }
+
+    static UUID handoverKey(UUID hostId, @Nullable NodeOperation operation) {
+        return operation instanceof NodeOperation.InGroup ? GROUP : hostId;
+    }
+
+    @Nullable Handover handoverOf(UUID hostId) {
+        return handovers.get(handoverKey(hostId, of(hostId)));
+    }
+
+    TopologyOperations withoutHandoverOf(UUID hostId) {
+        SortedMap<UUID, Handover> others = new TreeMap<>(handovers);
+        others.remove(handoverKey(hostId, of(hostId)));
+        return new TopologyOperations(inProgress, abortEpochs, lost, failovers, others);
     }
 
     /// Whether a node was lost with a data centre whose failback has not finished.

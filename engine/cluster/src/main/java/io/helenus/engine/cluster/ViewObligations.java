@@ -5,6 +5,8 @@ import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.schema.TableTrait;
 import io.helenus.engine.storage.metadatalog.Obligation;
 import io.helenus.engine.storage.metadatalog.Obligation.Kind;
+import io.helenus.gossip.ring.RangeSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
@@ -28,7 +30,9 @@ final class ViewObligations {
                         (each.kind() == Kind.VIEW_BUILD || each.kind() == Kind.VIEW_REPAIR)
                                 && schema.table(each.subject()) == null);
         // A node that gains a range builds again, so its earlier reports no longer count.
-        if (!edit.nodes().equals(before.nodes()) || !edit.rows().equals(before.rows())) {
+        if (!edit.nodes().equals(before.nodes())
+                || !edit.rows().equals(before.rows())
+                || !switched(edit.operations()).equals(switched(before.operations()))) {
             owed.replaceAll((each, cause) -> each.kind() == Kind.VIEW_BUILD ? epoch : cause);
         }
         boolean hasLostNode =
@@ -46,6 +50,10 @@ final class ViewObligations {
         }
     }
 
+    private static List<RangeSet> switched(TopologyOperations operations) {
+        return operations.handovers().values().stream().map(Handover::switched).toList();
+    }
+
     private static boolean isNewOnExistingTable(TableSchema view, Schema before) {
         return before.table(view.id()) == null
                 && before.table(Objects.requireNonNull(view.view()).baseId()) != null;
@@ -53,7 +61,7 @@ final class ViewObligations {
 
     /// Whether a node that leaves the state was decommissioned, or never owned a range.
     private static boolean hasHandedOver(ClusterState before, ClusterNode node) {
-        return node.state() == NodeState.JOINING
+        return (node.state() == NodeState.JOINING && !before.isPartlyHandedOver(node))
                 || (node.state() == NodeState.DEPARTED
                         && !before.operations().isWrittenOff(node.hostId())
                         && !(before.operations().of(node.hostId())

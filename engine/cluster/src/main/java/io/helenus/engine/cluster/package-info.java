@@ -24,6 +24,7 @@
 /// | `GroupChange` | the steps of nodes that join, leave or shift tokens together |
 /// | `Automation` | stop permits, and the pause of unattended operations |
 /// | `TopologyOperations`, `NodeOperation` | replacements, removals and moves in progress, aborts, lost nodes and failovers |
+/// | `Handover`, `HandoverEdit` | the ranges that an operation in several steps has switched, and its open steps |
 /// | `RingTransitions`, `OperationChecks` | what each operation does to the ring, and when it may start |
 /// | `ReplicationChecks` | which operations wait for a replication change, or are refused |
 /// | `AutomaticReplication` | the replication factors of keyspaces that follow the number of nodes |
@@ -37,7 +38,7 @@
 ///
 /// | node state | meaning |
 /// |---|---|
-/// | `JOINING` | registered with its tokens; a pending replica that is bootstrapping |
+/// | `JOINING` | registered with its tokens; bootstrapping, and a replica of the ranges that its steps have switched |
 /// | `ARRIVED` | has its data and serves reads; the old replicas still receive writes |
 /// | `NORMAL` | a full replica |
 /// | `LEAVING` | its ranges are being streamed to other nodes |
@@ -127,6 +128,13 @@
 /// | 38 fail back   | text data centre · u8 1 for its end, 0 for its beginning                 |
 /// | 39 restore     | text data centre · text group                                            |
 /// | 40 jobs        | jobs to store · list of text ids to remove; from level 10                |
+/// | 41 in steps    | u8 kind 2, 4, 14, 15, 26 or 27 · its fields; 41 to 46 need level 10      |
+/// | 42 open step   | u128 host id · ranges                                                    |
+/// | 43 switch step | u128 host id                                                             |
+/// | 44 end step    | u128 host id                                                             |
+/// | 45 pause steps | u128 host id · u8 1 to pause                                             |
+/// | 46 take back   | u128 host id · u8 1 if the node is dead                                  |
+/// | ranges         | list of (i64 left · i64 right)                                           |
 /// | jobs           | list of (text id · text document), ascending                             |
 /// | node           | u128 host id · endpoint · endpoint for clients · text data centre ·      |
 /// |                | text rack · u8 state · text release · list of i64 tokens, ascending      |
@@ -148,6 +156,10 @@
 /// |                | (text data centre · failover), ascending                                 |
 /// |                | · format 9, of a level 10 state with jobs: as 8, with the jobs before    |
 /// |                | the settings                                                             |
+/// |                | · if there are handovers, also format 9, and last: u8 41 · list of       |
+/// |                | (u128 host id, or 0 for the group · handover), ascending                 |
+/// | handover       | ranges that have switched · list of (ranges · i64 first epoch · u8 1 if  |
+/// |                | the step has switched) · u8 1 if it is paused                            |
 /// | failover       | list of u128 lost nodes · list of (text group · i64 factor), both        |
 /// |                | ascending · u8 1 if its failback has begun                               |
 /// | operations     | list of (u128 host id · operation) · list of (u128 host id · i64 epoch   |

@@ -153,11 +153,13 @@ final class ClusterEntry {
         }
     }
 
-    /// Whether the node is new, or has not finished its bootstrap.
+    /// Whether the node is new, or has to stream or finish its bootstrap before it can serve.
     boolean isJoining() {
         ClusterState state = service.current();
         ClusterNode node = state == null ? null : state.node(service.hostId());
-        return node == null || node.state().shown() == NodeState.JOINING;
+        return state == null
+                || node == null
+                || (node.state().shown() == NodeState.JOINING && !state.isPartlyHandedOver(node));
     }
 
     /// Takes the steps into the cluster that are left. Waits for them.

@@ -78,10 +78,10 @@ final class RestoreShares {
     }
 
     /// Whether the restore waits for a node even if other replicas have all its ranges. A joining node starts its share
-    /// only when its bootstrap has ended.
+    /// only when it serves reads.
     boolean isAwaited(ClusterNode node, Collection<UUID> live) {
         return live.contains(node.hostId())
-                && node.state() != NodeState.JOINING
+                && (node.state() != NodeState.JOINING || cluster.servesReads(node))
                 && !parallel.plan().ignored().contains(node.hostId());
     }
 
@@ -118,7 +118,9 @@ final class RestoreShares {
         ClusterNode moving = cluster.nextToMove();
         if (moving != null && cluster.isStreamingFor(moving)) {
             Placement after =
-                    Placement.of(cluster.ringAfter(moving), cluster.readBy(group).onRing());
+                    Placement.of(
+                            cluster.layoutAfter(moving, RangeSet.ALL),
+                            cluster.readBy(group).onRing());
             present = present.intersect(presentIn(after, hostIds));
         }
         return present;

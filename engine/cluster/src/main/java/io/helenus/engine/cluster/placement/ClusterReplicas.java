@@ -13,6 +13,7 @@ import io.helenus.gossip.ring.Placement;
 import io.helenus.gossip.ring.Replicas;
 import io.helenus.gossip.ring.Ring;
 import io.helenus.gossip.ring.RingChange;
+import io.helenus.gossip.ring.RingLayout;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -47,6 +48,7 @@ public final class ClusterReplicas {
     private volatile Schema schema = Schema.empty();
     private Ring ring = Ring.EMPTY;
     private List<RingChange> changes = List.of();
+    private RingLayout regions = RingLayout.EMPTY;
     private Map<String, String> outages = Map.of(); // by base table id; never iterated
     private volatile Map<String, Replication> replications = Map.of();
     private Set<UUID> beingRemoved = Set.of(); // never iterated
@@ -131,7 +133,7 @@ public final class ClusterReplicas {
             }
         }
         schema = now;
-        changed(state.ring(), state.ringChanges(), dead, byGroup);
+        changed(state.ring(), state.ringChanges(), state.layout(), dead, byGroup);
     }
 
     /// Whether a data centre must store nothing of a table, view or change log: the table has a replication of its own, which
@@ -158,9 +160,22 @@ public final class ClusterReplicas {
             List<RingChange> underWay,
             Set<UUID> dead,
             Map<String, Replication> byGroup) {
+        changed(present, underWay, RingLayout.of(present, underWay), dead, byGroup);
+    }
+
+    private synchronized void changed(
+            Ring present,
+            List<RingChange> underWay,
+            RingLayout byToken,
+            Set<UUID> dead,
+            Map<String, Replication> byGroup) {
         boolean isSameRing =
-                present.equals(ring) && underWay.equals(changes) && dead.equals(beingRemoved);
+                present.equals(ring)
+                        && underWay.equals(changes)
+                        && byToken.equals(regions)
+                        && dead.equals(beingRemoved);
         beingRemoved = dead;
+        regions = byToken;
         if (!isSameRing) {
             moved(present, underWay);
         } else if (byGroup.equals(replications)) {
@@ -210,7 +225,7 @@ public final class ClusterReplicas {
                                         .thenComparing(ReplicaNode::member))
                         .toList();
         neighbours =
-                present.members().stream()
+                regions.members().stream()
                         .map(member -> next.get(member.hostId()))
                         .filter(ReplicaNode::isInLocalDatacenter)
                         .toList();
@@ -254,8 +269,8 @@ public final class ClusterReplicas {
             return ReplicaLayout.alone(counts);
         }
         ReplicationParams others = replication.others();
-        Placement placement = Placement.of(ring, changes, reads.onRing());
-        Placement more = others == null ? null : Placement.of(ring, changes, others.onRing());
+        Placement placement = Placement.of(regions, reads.onRing());
+        Placement more = others == null ? null : Placement.of(regions, others.onRing());
         Map<List<List<ReplicaNode>>, ReplicaSet> known = new HashMap<>(); // asked, never iterated
         ReplicaSet[] sets = new ReplicaSet[placement.rangeCount()];
         for (int i = 0; i < sets.length; i++) {
@@ -277,7 +292,7 @@ public final class ClusterReplicas {
                             : replication.hasMoved()
                                     ? outgoing(more, placement, last)
                                     : outgoing(placement, more, last);
-            List<ReplicaNode> outgoing = withLeaving(relocated, natural, pending);
+            List<ReplicaNode> outgoing = withLeaving(last, relocated, natural, pending);
             sets[i] =
                     pending.isEmpty()
                             ? known.computeIfAbsent(
@@ -309,13 +324,17 @@ public final class ClusterReplicas {
     /// Adds the replicas that leave the ring, unless no other would remain. After a forced decommission a range has no new
     /// replica, whose acknowledgement a write would otherwise wait for.
     private List<ReplicaNode> withLeaving(
-            List<ReplicaNode> outgoing, List<ReplicaNode> natural, List<ReplicaNode> pending) {
-        if (changes.isEmpty()) {
+            long token,
+            List<ReplicaNode> outgoing,
+            List<ReplicaNode> natural,
+            List<ReplicaNode> pending) {
+        List<RingChange> here = regions.regions().get(regions.indexOf(token)).changes();
+        if (here.isEmpty()) {
             return outgoing;
         }
         Set<ReplicaNode> more = new LinkedHashSet<>(outgoing);
         for (ReplicaNode node : natural) {
-            if (changes.contains(new RingChange.Leave(node.member().hostId()))) {
+            if (here.contains(new RingChange.Leave(node.member().hostId()))) {
                 more.add(node);
             }
         }

@@ -9,6 +9,7 @@ import io.helenus.gossip.ring.TokenRange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.IntStream;
 
 /// Computes the token ranges of which a node is a natural or pending replica. Stateless.
 public final class OwnedRanges {
@@ -27,6 +28,19 @@ public final class OwnedRanges {
         return ranges(state, group, hostId, false);
     }
 
+    /// The ranges that the node will have once the operations in progress have ended.
+    public static RangeSet eventual(ClusterState state, ReplicationGroup group, UUID hostId) {
+        if (hasAll(state, group)) {
+            return RangeSet.ALL;
+        }
+        Placement placement = Placement.of(state.eventualRing(), group.replication().onRing());
+        return new RangeSet(
+                IntStream.range(0, placement.rangeCount())
+                        .filter(i -> placement.naturalOfRange(i).contains(hostId))
+                        .mapToObj(placement::range)
+                        .toList());
+    }
+
     /// The natural ranges of which the node has the rows. There are none while the group waits for a failback to merge them.
     public static RangeSet complete(ClusterState state, ReplicationGroup group, UUID hostId) {
         return state.awaitedDatacenter(group) == null
@@ -36,8 +50,7 @@ public final class OwnedRanges {
 
     private static List<TokenRange> ranges(
             ClusterState state, ReplicationGroup group, UUID hostId, boolean withPending) {
-        boolean isLocal = group.replication().strategy() == ReplicationParams.Strategy.LOCAL;
-        if (isLocal || !state.hasRowsPlaced() || isOnOnlyNode(state, group)) {
+        if (hasAll(state, group)) {
             return List.of(TokenRange.ALL_UNWRAPPED);
         }
         Placement placement = state.placement(state.readBy(group));
@@ -57,6 +70,11 @@ public final class OwnedRanges {
             }
         }
         return new RangeSet(own).ranges();
+    }
+
+    private static boolean hasAll(ClusterState state, ReplicationGroup group) {
+        boolean isLocal = group.replication().strategy() == ReplicationParams.Strategy.LOCAL;
+        return isLocal || !state.hasRowsPlaced() || isOnOnlyNode(state, group);
     }
 
     /// The last node after a failover has none of the tables that existed only in the lost data centre.

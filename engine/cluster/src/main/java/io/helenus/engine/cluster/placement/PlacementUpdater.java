@@ -57,7 +57,8 @@ public final class PlacementUpdater {
 
     private static Set<UUID> beingRemoved(ClusterState state) {
         return state.nodes().values().stream()
-                .filter(node -> node.state() == NodeState.DEPARTED)
+                .filter(node ->
+                        node.state() == NodeState.DEPARTED || state.isPartlyHandedOver(node))
                 .map(ClusterNode::hostId)
                 .filter(hostId -> state.operations().of(hostId) instanceof NodeOperation.Removal)
                 .collect(Collectors.toSet());

@@ -2,8 +2,8 @@ package io.helenus.engine.cluster.placement;
 
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.Handover;
 import io.helenus.engine.schema.ReplicationGroup;
-import io.helenus.gossip.ring.Ring;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -48,8 +48,12 @@ final class ServedEpochs {
         // A snapshot may hide a switch among the entries that it skips.
         boolean hasGap = now.epoch() > before.epoch() + 1;
         long ringChanged = ring.changed;
-        if (!before.ring().equals(now.ring()) || !before.ringChanges().equals(now.ringChanges())) {
-            if (hasGap || !hasSameOwners(before.ring(), now.ring())) {
+        if (!before.layout().equals(now.layout())) {
+            if (hasGap || !before.layout().hasSameOwners(now.layout())) {
+                Handover.Step step = before.streamingStep();
+                if (step != null && !hasGap) { // the steps before and after it have other ranges
+                    ring.changed = step.startEpoch();
+                }
                 recordSwitch(ring, lastSwitch, now.epoch());
             } else if (!writesToFormerReplicas(now)) {
                 refuseBefore(ring.switched);
@@ -91,18 +95,7 @@ final class ServedEpochs {
 
     private static boolean writesToFormerReplicas(ClusterState state) {
         ClusterNode subject = state.nextToMove();
-        return subject != null && !state.isStreamingFor(subject);
-    }
-
-    /// Whether two rings differ at most in addresses.
-    private static boolean hasSameOwners(Ring one, Ring other) {
-        boolean isSame = one.tokenCount() == other.tokenCount();
-        for (int i = 0; isSame && i < one.tokenCount(); i++) {
-            isSame =
-                    one.token(i) == other.token(i)
-                            && one.owner(i).hostId().equals(other.owner(i).hostId())
-                            && one.owner(i).location().equals(other.owner(i).location());
-        }
-        return isSame;
+        return (subject != null && !state.isStreamingFor(subject))
+                || state.operations().handovers().values().stream().anyMatch(Handover::isSettling);
     }
 }

@@ -106,6 +106,29 @@ public final class LoadSurvey {
                         workers);
     }
 
+    /// The requests a second that each node has served recently, by host id. Nodes that do not report are left out.
+    public CompletionStage<Map<UUID, Double>> requestsByNode(ClusterState state) {
+        List<ClusterNode> from =
+                state.nodes().values().stream().filter(state::servesReads).toList();
+        ByteBuffer request = ByteBuffer.wrap(new ClusterOutput().bool(true).toBytes());
+        return nodes.request(from, request, TIMEOUT_NANOS)
+                .thenApplyAsync(
+                        all -> {
+                            Map<UUID, Double> rates = new TreeMap<>();
+                            for (Received<ByteBuffer> each : all.received()) {
+                                ClusterInput in = new ClusterInput(each.value());
+                                List<Sample> requests = new ArrayList<>();
+                                read(state, in, 1, new ArrayList<>());
+                                read(state, in, THOUSANDTHS, requests);
+                                rates.put(
+                                        each.node().hostId(),
+                                        requests.stream().mapToDouble(Sample::amount).sum());
+                            }
+                            return rates;
+                        },
+                        workers);
+    }
+
     /// The live bytes of some nodes, by node and slice. Completes on a worker.
     CompletionStage<List<Sample>> measureBytes(ClusterState state, List<Member> members) {
         return collect(state, members, false).thenApply(Load::bytes);

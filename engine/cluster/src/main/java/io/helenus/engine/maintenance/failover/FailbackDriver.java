@@ -228,7 +228,7 @@ public final class FailbackDriver {
                 state.nodes().values().stream().filter(node -> !cluster.isUp(node)).toList();
         for (ReplicationGroup group :
                 down.isEmpty() ? List.<ReplicationGroup>of() : state.placedGroups()) {
-            Placement placement = Placement.of(state.ring(), state.readBy(group).onRing());
+            Placement placement = state.readPlacement(state.readBy(group));
             for (int i = 0;
                     failover.factors().containsKey(group.id()) && i < placement.rangeCount();
                     i++) {

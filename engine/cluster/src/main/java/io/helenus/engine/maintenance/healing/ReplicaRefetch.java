@@ -130,7 +130,7 @@ final class ReplicaRefetch {
             throws TransferException {
         RangeSet wanted = lost.intersect(new RangeSet(OwnedRanges.of(state, group, self)));
         ReplicationParams replication = state.readBy(group);
-        Placement placement = Placement.of(state.ring(), replication.onRing());
+        Placement placement = state.readPlacement(replication);
         ClusterNode node = state.node(self);
         Map<UUID, RangeSet> sound = new LinkedHashMap<>();
         Map<UUID, RangeSet> incomplete = new LinkedHashMap<>();

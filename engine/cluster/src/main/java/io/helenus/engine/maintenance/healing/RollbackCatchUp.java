@@ -166,7 +166,7 @@ public final class RollbackCatchUp {
         ClusterNode node = state.node(self);
         RangeSet owned = new RangeSet(OwnedRanges.of(state, group, self));
         ReplicationParams replication = state.readBy(group);
-        Placement placement = Placement.of(state.ring(), replication.onRing());
+        Placement placement = state.readPlacement(replication);
         Map<Set<UUID>, RangeSet> bySources = new LinkedHashMap<>();
         Member down = null;
         boolean skipsReplicas = false;

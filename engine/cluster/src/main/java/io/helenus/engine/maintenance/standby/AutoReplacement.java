@@ -183,7 +183,7 @@ public final class AutoReplacement {
 
     private static boolean isReplica(
             ClusterState state, ReplicationParams replication, ClusterNode node) {
-        Placement placement = Placement.of(state.ring(), replication.onRing());
+        Placement placement = state.readPlacement(replication);
         return IntStream.range(0, placement.rangeCount())
                 .anyMatch(i -> placement.naturalOfRange(i).members().contains(node.member()));
     }

@@ -13,6 +13,7 @@ import io.helenus.engine.cluster.NodeState;
 import io.helenus.engine.cluster.StagedChange;
 import io.helenus.engine.cluster.agreement.Outcome;
 import io.helenus.engine.cluster.messaging.Timer;
+import io.helenus.engine.cluster.metadata.ClusterListener;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.maintenance.streaming.RangeFetch;
@@ -63,6 +64,7 @@ public final class Membership {
     private volatile @Nullable RangeMovements movements;
     private volatile SpaceCheck space =
             (_, _) -> CompletableFuture.completedStage(Optional.empty());
+    private volatile StepPolicy policy = StepPolicy.SINGLE_STEP;
     private volatile boolean decommissioning;
     private volatile @Nullable MembershipChange decommission; // while this node drives it
     private volatile Supplier<CompletionStage<Void>> handover =
@@ -91,6 +93,15 @@ public final class Membership {
     public void movesRowsWith(RangeMovements rows, Supplier<CompletionStage<Void>> hintHandover) {
         movements = rows;
         handover = hintHandover;
+    }
+
+    public void takesStepsBy(StepPolicy steps) {
+        policy = steps;
+    }
+
+    /// Makes an operation that a planner starts take several steps, if it is large enough.
+    ClusterPlanner withSteps(ClusterPlanner start) {
+        return policy.withSteps(start);
     }
 
     public void checksSpaceWith(SpaceCheck check) {
@@ -128,9 +139,8 @@ public final class Membership {
                 .open(operation);
     }
 
-    /// Takes the steps into the cluster that are left. Once the node is registered it waits for a
-    /// metadata majority without limit: writes to its ranges count on it, so exiting would make the
-    /// outage worse.
+    /// Takes the steps into the cluster that are left, and returns as soon as this node serves reads. The other steps of a
+    /// large bootstrap follow in the background.
     ///
     /// @throws IOException if the cluster does not take this node in
     public void enter() throws IOException {
@@ -143,22 +153,60 @@ public final class Membership {
     }
 
     private void enter(MembershipChange change) throws IOException {
-        busy.incrementAndGet();
+        CompletableFuture<Outcome> serving = new CompletableFuture<>();
+        ClusterListener listener =
+                (_, state) -> {
+                    ClusterNode self = state.node(entry.hostId());
+                    if (self != null && state.isPartlyHandedOver(self)) {
+                        boolean _ = serving.complete(new Outcome.Unchanged(state));
+                    }
+                };
+        cluster.addListener(listener);
         try {
-            TopologyChangeDriver.Mover mover = state -> move(state, entry.hostId());
-            Outcome outcome = steps.take(change, mover, JOIN_NANOS);
-            while (isOpen(outcome)
-                    && cluster.halted() == null
-                    && cluster.state().node(entry.hostId()) != null) {
-                outcome = steps.take(change, mover, JOIN_NANOS);
-            }
+            listener.changed(null, cluster.state());
+            Outcome outcome =
+                    TopologyChangeDriver.await(serving.applyToEither(join(change), each -> each));
             if (!(outcome instanceof Outcome.Unchanged)) {
                 throw new IOException(outcome.told("This node cannot join the cluster"));
             }
-            LOG.info("This node has joined {}", cluster.state());
         } finally {
-            busy.decrementAndGet();
+            cluster.removeListener(listener);
         }
+    }
+
+    /// Continues this node's bootstrap or replacement. Completes like [#leave].
+    CompletionStage<Outcome> resumeJoin() {
+        return join(entry);
+    }
+
+    /// A registered node waits for a metadata majority without limit: writes to its ranges count on it, so exiting would make the
+    /// outage worse.
+    private CompletionStage<Outcome> join(MembershipChange change) {
+        return drive(
+                entry.hostId(),
+                "bootstrap",
+                () -> {
+                    busy.incrementAndGet();
+                    try {
+                        RingMover mover = new RingMover();
+                        Outcome outcome = steps.take(change, mover, JOIN_NANOS);
+                        while (isOpen(outcome)
+                                && cluster.halted() == null
+                                && cluster.state().node(entry.hostId()) != null) {
+                            outcome = steps.take(change, mover, JOIN_NANOS);
+                        }
+                        ClusterState state = cluster.state();
+                        ClusterNode self = state.node(entry.hostId());
+                        if (outcome instanceof Outcome.Unchanged
+                                && self != null
+                                && self.state().shown() != NodeState.LEAVING) {
+LOG.info("This node has joined {}", state);
+                        }
+                        return outcome;
+                    } finally {
+                        busy.decrementAndGet();
+                    }
+                });
     }
 
     /// Does what is up to this node once it is in the cluster, such as becoming a metadata member.
@@ -195,12 +243,7 @@ public final class Membership {
     public CompletionStage<Outcome> leave(Runnable endOfRequests, boolean isForced, long epoch) {
         UUID self = cluster.hostId();
         TopologyChangeDriver.Mover mover =
-                new TopologyChangeDriver.Mover() {
-                    @Override
-                    public void move(ClusterState state) throws IOException {
-                        Membership.this.move(state, self);
-                    }
-
+                new RingMover() {
                     @Override
                     public void settled(ClusterState state) throws IOException {
                         endOfRequests.run();
@@ -249,10 +292,7 @@ public final class Membership {
                 () -> {
                     MembershipChange change = MembershipChange.remove(hostId, cluster.hostId());
                     Outcome outcome =
-                            steps.take(
-                                    change.unlessAbortedAfter(epoch),
-                                    state -> move(state, hostId),
-                                    0);
+                            steps.take(change.unlessAbortedAfter(epoch), new RingMover(), 0);
                     if (outcome instanceof Outcome.Unchanged) {
                         refillMembers();
                     }
@@ -280,9 +320,7 @@ public final class Membership {
         return drive(
                 self,
                 "move to token " + token,
-                () ->
-                        steps.take(
-                                new MoveChange(self, token, epoch), state -> move(state, self), 0));
+                () -> steps.take(new MoveChange(self, token, epoch), new RingMover(), 0));
     }
 
     /// Takes the remaining steps of the cluster's group. Completes like [#leave].
@@ -290,11 +328,7 @@ public final class Membership {
         return drive(
                 cluster.state().clusterId(),
                 "group operation",
-                () ->
-                        steps.take(
-                                new GroupChange(isUp),
-                                state -> move(state, state.group().getFirst().hostId()),
-                                0));
+                () -> steps.take(new GroupChange(isUp), new RingMover(), 0));
     }
 
     /// Whether this node is running a decommission, move or removal of a node.
@@ -340,12 +374,25 @@ public final class Membership {
         }
     }
 
-    private void move(ClusterState state, UUID hostId) throws IOException {
-        ClusterNode subject = state.node(hostId);
-        RangeMovements rows = movements;
-        if (subject == null || rows == null) {
-            throw new IllegalStateException("Cannot stream data for node " + hostId);
+    /// Streams for the ring change that goes first.
+    private class RingMover implements TopologyChangeDriver.Mover {
+        private final HandoverDriver handovers =
+                new HandoverDriver(
+                        cluster,
+                        steps,
+                        policy,
+                        (state, subject) ->
+                                Objects.requireNonNull(movements, "a node with peers can stream")
+                                        .move(state, subject));
+
+        @Override
+        public boolean move(ClusterState state) throws IOException {
+            return handovers.advance(state, Objects.requireNonNull(state.nextToMove()));
         }
-        var _ = TopologyChangeDriver.await(rows.move(state, subject));
+
+        @Override
+        public CompletionStage<Outcome> propose(ClusterMetadata log, ClusterPlanner planner) {
+            return log.propose(withSteps(planner));
+        }
     }
 }

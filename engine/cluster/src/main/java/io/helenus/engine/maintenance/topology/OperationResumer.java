@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Resumes a decommission, move or removal that is in the metadata log but has no driver, because its driver has
-/// restarted, died or failed. A node resumes its own decommission or move. A removal is resumed by its coordinator
+/// Resumes a bootstrap, decommission, move or removal that is in the metadata log but has no driver, because its driver has
+/// restarted, died or failed. A node resumes its own bootstrap, decommission or move. A removal is resumed by its coordinator
 /// or, while that is down or behind, by the first node that is neither; two drivers at once are harmless. Any thread.
 public final class OperationResumer {
     private static final Logger LOG = LoggerFactory.getLogger(OperationResumer.class);
@@ -140,6 +140,9 @@ public final class OperationResumer {
         Long token = MoveChange.targetOf(state, hostId);
         if (token != null) {
             return membership.move(token, state.epoch());
+        }
+        if (node.state().shown() == NodeState.JOINING) {
+            return membership.resumeJoin();
         }
         return OperationKind.of(state, node) == OperationKind.DECOMMISSION
                 ? decommission.apply(state.epoch())

@@ -2,6 +2,7 @@ package io.helenus.engine.maintenance.topology;
 
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.Handover;
 import io.helenus.engine.cluster.NodeOperation;
 import io.helenus.engine.cluster.NodeState;
 import io.helenus.engine.cluster.OperationKind;
@@ -26,12 +27,14 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /// Starts streaming on the nodes that gain token ranges in a topology change, and polls them until they finish. Also
 /// serves those requests on this node. Any thread.
 public final class RangeMovements {
     private static final Logger LOG = LoggerFactory.getLogger(RangeMovements.class);
     private static final long BLOCKED_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final long STEP_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final Transfers transfers;
     private final AutomaticCleanup cleanup;
@@ -174,7 +177,10 @@ public final class RangeMovements {
             if (node == null) {
                 return new StreamProgress(false, 0, 0, 0, "The cluster has no node " + subject);
             }
-            if (!state.isStreamingFor(node)) {
+            Handover.Step step = state.streamingStep();
+            boolean hasStep =
+                    state.handoverOf(node) == null || (step != null && step.startEpoch() <= epoch);
+            if (!state.isStreamingFor(node) || !hasStep) {
                 return new StreamProgress(false, 0, 0, 0, ""); // a late request
             }
             if (current != null) {
@@ -198,11 +204,12 @@ public final class RangeMovements {
     ///     streaming for a leaving node is blocked. A bootstrap keeps trying instead: writes to its ranges need it up.
     public CompletionStage<Void> move(ClusterState state, ClusterNode subject) {
         SortedMap<UUID, Member> gaining = new StreamPlan(state, subject).gaining();
-        LOG.info(
-                "Node {} is {}: streaming to {}",
-                subject,
-                subject.state(),
-                gaining.isEmpty() ? "no nodes" : gaining.values());
+        LOG.atLevel(state.isPartlyHandedOver(subject) ? Level.DEBUG : Level.INFO)
+                .log(
+                        "Node {} is {}: streaming to {}",
+                        subject,
+                        subject.state(),
+                        gaining.isEmpty() ? "no nodes" : gaining.values());
         return StreamPoll.pollAll(gaining.values(), member -> new Poll(state, subject, member));
     }
 
@@ -245,6 +252,12 @@ public final class RangeMovements {
                 request.putLong(state.epoch()).flip();
                 messenger.request(member.endpoint(), Verb.FETCH_ROWS, request, REQUEST_NANOS, this);
             }
+        }
+
+        /// Streaming stands still from the end of a step until a poll finds that.
+        @Override
+        long pauseNanosMax() {
+            return state.streamingStep() == null ? Long.MAX_VALUE : STEP_POLL_NANOS;
         }
 
         @Override

@@ -1,6 +1,7 @@
 package io.helenus.engine.maintenance.topology;
 
 import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.Handover;
 import io.helenus.engine.maintenance.streaming.RangeFetch;
 import io.helenus.engine.maintenance.streaming.Stall;
 import io.helenus.engine.maintenance.streaming.TransferException;
@@ -53,7 +54,9 @@ final class RangeStreamer {
                 };
         fetch = transfers.open(operation);
         assert 0 < epoch && epoch <= state.epoch() : "a plan for epoch " + epoch + " in " + state;
-        fetch.fenceSourcesAt(epoch);
+        Handover.Step step = state.streamingStep();
+        // Not all nodes have applied the switch of the previous step yet.
+        fetch.fenceSourcesAt(step == null ? epoch : step.startEpoch());
         workers = transfers.environment().workers();
     }
 

@@ -188,7 +188,7 @@ public final class Rebuild {
                 return false;
             }
         }
-        return planned.ring().equals(now.ring());
+        return planned.ring().equals(now.ring()) && planned.layout().hasSameOwners(now.layout());
     }
 
     private static Result result(RebuildPlan plan, List<RangeFetch.Part> parts) {

@@ -65,7 +65,7 @@ record RebuildPlan(ClusterState state, ClusterNode self, RebuildRequest request)
         List<RangeFetch.Part> parts = new ArrayList<>();
         requireOwned(groups());
         for (ReplicationGroup group : groups()) {
-            Placement placement = Placement.of(state.ring(), state.readBy(group).onRing());
+            Placement placement = state.readPlacement(state.readBy(group));
             Map<Set<UUID>, List<TokenRange>> bySources = new LinkedHashMap<>();
             for (int i = 0; i < placement.rangeCount(); i++) {
                 List<TokenRange> wanted = requested(placement.range(i));

@@ -30,7 +30,7 @@ public record RebuildRequest(
                 .u8(FORMAT)
                 .text(sourceDataCenter)
                 .text(keyspace)
-                .list(ranges, RebuildRequest::writeRange)
+                .ranges(ranges)
                 .list(sources, ClusterOutput::uuid)
                 .u8(excludesLocalDataCenter ? 1 : 0)
                 .toBytes();
@@ -44,7 +44,7 @@ public record RebuildRequest(
                 new RebuildRequest(
                         in.text("a data centre", ClusterCodec.NAME_BYTES_MAX),
                         in.text("a keyspace", ClusterCodec.NAME_BYTES_MAX),
-                        readRanges(in),
+                        in.ranges(),
                         in.list(
                                 "sources",
                                 ClusterCodec.NODES_MAX,
@@ -53,17 +53,5 @@ public record RebuildRequest(
                         in.flag("excluding the local data centre"));
         in.expectEnd();
         return request;
-    }
-
-    static void writeRange(ClusterOutput out, TokenRange range) {
-        out.i64(range.left()).i64(range.right());
-    }
-
-    static List<TokenRange> readRanges(ClusterInput in) {
-        return in.list(
-                "ranges",
-                ClusterCodec.TOKENS_MAX,
-                2 * Long.BYTES,
-                () -> new TokenRange(in.i64("a token"), in.i64("a token")));
     }
 }

@@ -1,5 +1,6 @@
 package io.helenus.engine.maintenance.topology;
 
+import io.helenus.engine.cluster.ClusterPlanner;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.NodeState;
 import io.helenus.engine.cluster.RelocationChange;
@@ -23,7 +24,6 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -166,10 +166,11 @@ public final class ReplicationChangeDriver {
         }
 
         @Override
-        public void move(ClusterState state) throws IOException {
+        public boolean move(ClusterState state) throws IOException {
+            steps.drainWrites(state);
             ReplicationGroup group = state.schema().group(id);
             if (group == null) {
-                return; // it was dropped
+                return true; // it was dropped
             }
             while (!beginStreaming(id)) {
                 TopologyChangeDriver.sleep(timer, QUEUE_POLL_NANOS);
@@ -179,19 +180,20 @@ public final class ReplicationChangeDriver {
             } finally {
                 streaming.remove(id);
             }
+            return true;
         }
 
         /// One at a time, and with gaps. The last proposer needs no prepare, so an unbroken series would starve the other nodes'
         /// proposals, which take twice as long.
         @Override
-        public CompletionStage<Outcome> schedule(Supplier<CompletionStage<Outcome>> proposal) {
+        public CompletionStage<Outcome> propose(ClusterMetadata log, ClusterPlanner planner) {
             CompletableFuture<Void> over = new CompletableFuture<>();
             return lastProposal
                     .getAndSet(over)
                     .thenCompose(_ -> {
                         long begin = nanoTime.getAsLong();
-                        return CompletableFuture.completedStage(proposal)
-                                .thenCompose(Supplier::get)
+                        return CompletableFuture.completedStage(planner)
+                                .thenCompose(log::propose)
                                 .whenComplete((_, _) ->
                                         timer.after(
                                                 Math.min(

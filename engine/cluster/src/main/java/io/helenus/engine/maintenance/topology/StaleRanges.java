@@ -92,10 +92,7 @@ final class StaleRanges {
                 FILE,
                 new ClusterOutput()
                         .u8(FORMAT)
-                        .map(
-                                ranges,
-                                ClusterOutput::text,
-                                (out, each) -> out.list(each.ranges(), RebuildRequest::writeRange))
+                        .map(ranges, ClusterOutput::text, (out, each) -> out.ranges(each.ranges()))
                         .toBytes());
     }
 
@@ -108,7 +105,7 @@ final class StaleRanges {
                         Integer.MAX_VALUE,
                         1,
                         () -> in.text("a keyspace", ClusterCodec.NAME_BYTES_MAX),
-                        () -> new RangeSet(RebuildRequest.readRanges(in)));
+                        () -> new RangeSet(in.ranges()));
         in.expectEnd();
         byGroup.putAll(stored);
     }

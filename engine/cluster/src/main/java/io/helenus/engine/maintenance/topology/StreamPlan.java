@@ -2,6 +2,7 @@ package io.helenus.engine.maintenance.topology;
 
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.Handover;
 import io.helenus.engine.cluster.NodeOperation;
 import io.helenus.engine.cluster.NodeState;
 import io.helenus.engine.maintenance.streaming.QuorumOverlap;
@@ -14,9 +15,10 @@ import io.helenus.gossip.Endpoint;
 import io.helenus.gossip.ring.Member;
 import io.helenus.gossip.ring.Placement;
 import io.helenus.gossip.ring.RangeMovement;
+import io.helenus.gossip.ring.RangeSet;
 import io.helenus.gossip.ring.Replicas;
 import io.helenus.gossip.ring.ReplicationStrategy;
-import io.helenus.gossip.ring.Ring;
+import io.helenus.gossip.ring.RingLayout;
 import io.helenus.gossip.ring.TokenRange;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -32,7 +34,7 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/// The token ranges that change replicas when a node joins, leaves or moves, with their streaming targets and sources.
+/// The token ranges that change replicas in the current step of a ring change, with their streaming targets and sources.
 /// Immutable.
 final class StreamPlan {
     private record Sources(Set<UUID> from, Set<UUID> fallback) {}
@@ -52,8 +54,8 @@ final class StreamPlan {
         isRemoval = state.operations().of(subject.hostId()) instanceof NodeOperation.Removal;
         isGroup = state.operations().isInGroup(subject.hostId());
         isDecommission = isLeaving && !isRemoval;
-        Ring before = state.ring();
-        Ring after = state.ringAfter(subject);
+        RingLayout before = state.layout().withoutChanges();
+        RingLayout after = state.layoutAfter(subject, tokens(state, subject));
         for (ReplicationGroup group : state.placedGroups()) {
             ReplicationStrategy strategy = state.readBy(group).onRing();
             movements.put(
@@ -61,6 +63,15 @@ final class StreamPlan {
                     RangeMovement.between(
                             Placement.of(before, strategy), Placement.of(after, strategy)));
         }
+    }
+
+    private static RangeSet tokens(ClusterState state, ClusterNode subject) {
+        Handover handover = state.handoverOf(subject);
+        if (handover == null) {
+            return RangeSet.ALL;
+        }
+        Handover.Step step = handover.current();
+        return step == null ? RangeSet.EMPTY : step.ranges();
     }
 
     /// Nodes that need something, by host id.

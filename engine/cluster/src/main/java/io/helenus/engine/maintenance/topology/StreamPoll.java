@@ -78,6 +78,11 @@ abstract class StreamPoll implements ResponseHandler {
     /// Streaming has stopped until the next poll.
     abstract void blocked(String why);
 
+    /// The longest time between two polls while streaming proceeds.
+    long pauseNanosMax() {
+        return Long.MAX_VALUE;
+    }
+
     /// @param why empty once streaming proceeds again
     void obstacleChanged(String why) {}
 
@@ -107,7 +112,8 @@ abstract class StreamPoll implements ResponseHandler {
             obstacle = why;
             obstacleChanged(why);
         }
-        timer.after(BACKOFF.nanos(polls++), this::poll);
+        long pause = BACKOFF.nanos(polls++);
+        timer.after(why.isEmpty() ? Math.min(pause, pauseNanosMax()) : pause, this::poll);
     }
 
     @Override

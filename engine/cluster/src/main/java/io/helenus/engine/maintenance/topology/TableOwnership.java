@@ -34,6 +34,7 @@ public final class TableOwnership implements OwnedTokens {
     static boolean isSameLayout(ClusterState before, ClusterState after) {
         return before.ring().equals(after.ring())
                 && before.ringChanges().equals(after.ringChanges())
+                && before.layout().equals(after.layout())
                 && before.relocations().equals(after.relocations())
                 && (after.epoch() == before.epoch() + 1 || hasSameReplication(before, after));
     }

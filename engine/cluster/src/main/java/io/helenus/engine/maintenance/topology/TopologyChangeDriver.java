@@ -1,6 +1,7 @@
 package io.helenus.engine.maintenance.topology;
 
 import io.helenus.engine.cluster.ClusterNode;
+import io.helenus.engine.cluster.ClusterPlanner;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.InvalidTransformationException;
 import io.helenus.engine.cluster.StagedChange;
@@ -24,7 +25,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,19 +37,18 @@ public final class TopologyChangeDriver {
     private static final long DELIVERY_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     /// Does the work between the entries in the log.
-    @FunctionalInterface
     public interface Mover {
-        /// Gives nodes the rows that they need.
+        /// Works towards giving nodes the rows that they need. It first has to [drain][#drainWrites] the writes that bypass them.
         ///
-        /// @param state that all nodes go by; no write is under way that does not
-        void move(ClusterState state) throws IOException;
+        /// @return whether they have all rows that the state is about
+        boolean move(ClusterState state) throws IOException;
 
         /// All nodes go by a state that has to [settle][StagedChange.Settle].
         default void settled(ClusterState state) throws IOException {}
 
-        /// Starts a proposal, now or when it is due.
-        default CompletionStage<Outcome> schedule(Supplier<CompletionStage<Outcome>> proposal) {
-            return proposal.get();
+        /// Proposes the change's next entry, now or when it is due.
+        default CompletionStage<Outcome> propose(ClusterMetadata cluster, ClusterPlanner planner) {
+            return cluster.propose(planner);
         }
     }
 
@@ -95,8 +94,7 @@ public final class TopologyChangeDriver {
                     return new Outcome.Unchanged(state);
                 }
                 case StagedChange.Change _ -> {
-                    Outcome outcome =
-                            await(mover.schedule(() -> cluster.propose(change.planner())));
+                    Outcome outcome = await(mover.propose(cluster, change.planner()));
                     switch (outcome) {
                         case Outcome.Committed(_, ClusterState after) -> {
                             state = latest(after);
@@ -120,17 +118,15 @@ public final class TopologyChangeDriver {
                     state = later(state);
                 }
                 case StagedChange.Settle(ClusterState now) -> {
-                    follow(now);
-                    awaitDelivery(now);
+                    settle(now);
                     mover.settled(now);
                     change.settled(now);
                     state = cluster.state();
                 }
                 case StagedChange.MoveRows(ClusterState now) -> {
-                    follow(now);
-                    awaitWrites(now, timer, timeouts);
-                    mover.move(now);
-                    change.moved(now);
+                    if (mover.move(now)) {
+                        change.moved(now);
+                    }
                     state = cluster.state();
                 }
             }
@@ -138,6 +134,50 @@ public final class TopologyChangeDriver {
                 deadline = nanoTime.getAsLong() + patienceNanos;
             }
         }
+    }
+
+    /// Blocks until all live nodes go by a state, and no write is under way that does not.
+    public void drainWrites(ClusterState state) throws IOException {
+        follow(state);
+        awaitWrites(state, timer, timeouts);
+    }
+
+    /// Blocks until all live nodes go by a state, and their earlier requests have arrived.
+    void settle(ClusterState state) throws IOException {
+        follow(state);
+        awaitDelivery(state);
+    }
+
+    /// A proposal completes before this node has applied its entry.
+    void awaitApplied(ClusterState state) throws IOException {
+        awaitUntil(cluster.reached(state.epoch(), LOOK_NANOS), nanoTime() + LOOK_NANOS);
+    }
+
+    /// Blocks until a stage has ended in any way, or a time has come.
+    void awaitUntil(CompletionStage<?> stage, long deadlineNanos) throws IOException {
+        CompletableFuture<Void> any = new CompletableFuture<>();
+        Callbacks.whenComplete(stage, (_, _) -> any.complete(null));
+        if (!any.isDone()) {
+            timer.after(Math.max(0, deadlineNanos - nanoTime()), () -> any.complete(null));
+        }
+        var _ = await(any);
+    }
+
+    void sleepUntil(long deadlineNanos) throws IOException {
+        sleep(timer, Math.max(0, deadlineNanos - nanoTime()));
+    }
+
+    long nanoTime() {
+        return nanoTime.getAsLong();
+    }
+
+    /// How long a write can take.
+    long writeNanos(ClusterState state) {
+        return longestWrite(state, timeouts).toNanos();
+    }
+
+    boolean isUp(ClusterNode node) {
+        return isUp.test(node);
     }
 
     private ClusterState latest(ClusterState known) {
@@ -169,7 +209,7 @@ public final class TopologyChangeDriver {
     }
 
     /// Waits until each live node has applied a state, or is fenced until it has.
-    private void follow(ClusterState state) throws IOException {
+    void follow(ClusterState state) throws IOException {
         long epoch = state.epoch();
         long fenceAtNanos = nanoTime.getAsLong() + FENCE_AFTER_NANOS;
         while (true) {

@@ -5,6 +5,7 @@ import io.helenus.engine.cluster.ClusterPlanner;
 import io.helenus.engine.cluster.ClusterPlans;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.ClusterTransformation;
+import io.helenus.engine.cluster.Handover;
 import io.helenus.engine.cluster.InvalidTransformationException;
 import io.helenus.engine.cluster.MembershipChange;
 import io.helenus.engine.cluster.MoveChange;
@@ -147,7 +148,7 @@ public final class TopologyOperator {
 
     private CompletionStage<Outcome> runGroup(
             ClusterPlanner start, Predicate<ClusterState> hasSucceeded) {
-        return cluster.propose(start)
+        return cluster.propose(membership.withSteps(start))
                 .thenCompose(outcome ->
                         switch (outcome) {
                             case Outcome.Committed(_, ClusterState begun) ->
@@ -164,7 +165,11 @@ public final class TopologyOperator {
         CompletableFuture<Outcome> end = new CompletableFuture<>();
         ClusterListener listener =
                 (_, state) -> {
-                    if (state.epoch() >= begun.epoch() && state.group().isEmpty()) {
+                    // An aborted decommission goes on as a bootstrap of the lost ranges.
+                    boolean hasEnded =
+                            state.group().stream()
+                                    .allMatch(node -> node.state().shown() == NodeState.JOINING);
+                    if (state.epoch() >= begun.epoch() && hasEnded) {
                         boolean _ =
                                 end.complete(
                                         hasSucceeded.test(state)
@@ -207,7 +212,7 @@ public final class TopologyOperator {
     }
 
     private ClusterPlanner abortPlanner(UUID hostId, OperationKind kind) {
-        ClusterPlanner begun = ClusterPlans.abort(hostId, kind);
+        ClusterPlanner begun = ClusterPlans.abort(hostId, kind, isUp);
         MembershipChange waiting = membership.waitingDecommission(cluster.state());
         if (waiting == null
                 || kind != OperationKind.DECOMMISSION
@@ -219,6 +224,22 @@ public final class TopologyOperator {
             ClusterNode self = state.node(hostId);
             return self != null && self.state() == NodeState.NORMAL ? null : begun.plan(state);
         };
+    }
+
+    /// Stops or resumes the streaming of a node's operation, or of its group's.
+    public CompletionStage<Outcome> pause(ClusterNode node, boolean isPaused) {
+        ClusterPlanner planner =
+                state -> {
+                    Handover handover = state.handoverOf(node);
+                    return isPaused == (handover != null && handover.isPaused())
+                            ? null
+                            : new ClusterTransformation.PauseHandover(node.hostId(), isPaused);
+                };
+        return cluster.propose(planner)
+                .thenApply(outcome ->
+                        outcome instanceof Outcome.Committed(_, ClusterState after)
+                                ? new Outcome.Unchanged(after)
+                                : outcome);
     }
 
     /// Aborts an operation that is still streaming, whose node need not be up, or this node's waiting decommission.

@@ -11,9 +11,11 @@
 /// | `TopologyOperator` | the entry point for move, balancing, the decommission of a group, assassinate and abort |
 /// | `GroupDriver` | drives the nodes that join, leave or shift tokens together, and drops dead joiners |
 /// | `BalancingWatch` | aborts a balancing that makes no progress |
-/// | `OperationResumer` | resumes a decommission, move or removal that has lost its driver |
+/// | `OperationResumer` | resumes a bootstrap, decommission, move or removal that has lost its driver |
 /// | `Rebuild`, `RebuildPlan` | stream the ranges that this node already owns again |
 /// | `TopologyChangeDriver` | runs the steps of a [io.helenus.engine.cluster.StagedChange]: proposes, waits, streams |
+/// | `HandoverDriver` | opens, streams, switches and ends the steps of a ring change |
+/// | `HandoverPlan`, `StepPolicy`, `StepSelection` | the ranges that move; how large a step is; which ranges it takes |
 /// | `RangeMovements` | starts streaming on each node that gains ranges and polls it; serves `FETCH_ROWS` |
 /// | `StreamPlan` | which nodes gain which token ranges, and from which sources |
 /// | `RangeStreamer` | streams the ranges that this node gains in one change |
@@ -44,6 +46,58 @@
 /// Only one node or group joins or leaves at a time, and neither begins during a replication change
 /// ([io.helenus.engine.cluster.ReplicationChecks]). A cluster without user tables skips steps 2 to 4.
 ///
+/// # Steps
+///
+/// A bootstrap, replacement, decommission or removal that will stream for 20 s or more repeats the phases above for up to about 32
+/// *steps*, each a set of token ranges. A smaller operation, a move, a balancing, and any operation below feature level 10 is the
+/// case of one step that covers the ring. The tokens are final from the first entry on. The cluster state only adds an
+/// [io.helenus.engine.cluster.Handover]: the ranges that have switched, and the open steps. From it follows an
+/// [io.helenus.gossip.ring.RingLayout], in which each token has the old ring or the new one, with or without pending replicas. So for
+/// one token an operation is still a single switch, and everything that is safe across one is safe across the steps.
+///
+/// | entry | reads of the step's ranges go to | writes also go to | the next entry waits for |
+/// |---|---|---|---|
+/// | open | the old replicas | the new replicas | all live nodes, the earlier writes, then streaming and its fsync |
+/// | switch | the new replicas | the old replicas | all live nodes |
+/// | end | the new replicas | | nothing; the old replicas clean up |
+///
+/// The next step opens about a write timeout before the current one is expected to have streamed, so the wait for earlier writes
+/// costs no time. The switch and the end of the last step are the entries that change the node's state. A crash repeats at most the
+/// step in progress. A paused operation keeps its step and stops streaming.
+///
+/// A step takes ranges from the source with the highest disk usage and traffic first, and gives each receiver the same part of its
+/// work. A leaving node's ranges go straight to their final replicas. An operation that lowers the number of replicas takes one step,
+/// because quorums are counted for a keyspace and not for a range.
+///
+/// A joining node starts its services and its client ports after its first switch, and drivers get its final tokens then. It
+/// forwards the requests for ranges that have not moved, as any coordinator does.
+///
+/// An operation on a dead node overtakes one that is partly done. Its driver ends the other's open steps, and the other keeps its
+/// switched ranges and resumes afterwards.
+///
+/// ## Taking an operation back
+///
+/// The old replicas have deleted what they handed over, so an abort after the first switch reverses the operation. The set of
+/// switched ranges becomes its complement, and no token changes its replicas by that entry.
+///
+/// | aborted | continues as |
+/// |---|---|
+/// | a bootstrap | a decommission of that node, or a removal if it is down |
+/// | a decommission, or the removal of a node that is up again | a bootstrap |
+/// | a replacement whose new node is down | nothing: the replaced node, which has missed writes, is declared lost |
+///
+/// ## Steps and other features
+///
+/// | feature | effect of a step |
+/// |---|---|
+/// | LWTs, transactions | the Paxos state and locks of its ranges are streamed before their rows; quorums include the pending replicas |
+/// | counters | shards move with the rows, and a new replica leads with a shard of its own |
+/// | change feeds | the change log moves with its table, with the sources' clocks and holds; a joiner that serves reads takes part in horizons |
+/// | views | a view and its base table switch by their own tokens; a view build in progress is checked again after each switch |
+/// | repair state | the ranges count as streamed, not as repaired; a repair that spans a switch of its range plans it again |
+/// | cold storage | only the stubs of whole cold files move |
+/// | backups, the archive | each node stores the ranges whose reads it serves, so a joiner takes part from its first switch |
+///
 /// # Decommission and removenode
 ///
 /// These take the same steps through `LEAVING` and `DEPARTED`. The driving node, which is the leaving one or the one that
@@ -59,8 +113,8 @@
 /// # Replacement, move and abort
 ///
 /// A replacement is a bootstrap with the tokens of a dead node. That node stays a replica, though one that always counts as
-/// down, until the last entry removes it. A move has the same two phases, with the node `NORMAL` throughout. An abort is an
-/// entry that takes the pending replicas away again; it is possible only before reads have switched to them.
+/// down, until the last entry removes it. A move has the same two phases, with the node `NORMAL` throughout. Before the first
+/// switch, an abort is an entry that takes the pending replicas away again. After the last one it is refused.
 ///
 /// A rebuild changes no ownership. The file `metadata/rebuild` exists while it is unfinished, with the field types of
 /// [io.helenus.engine.cluster]: u8 format (1) · text source data centre · text keyspace · list of (i64 left · i64 right) ·
@@ -97,7 +151,7 @@
 ///
 /// # Threads
 ///
-/// `Membership.enter` and `TopologyChangeDriver` block their caller. Decommission and removenode run on virtual
+/// `Membership.enter` and `TopologyChangeDriver` block their caller. Bootstrap, decommission and removenode run on virtual
 /// threads, streaming and cleanup on the workers of `streaming`. Everything else returns at once, on any thread.
 ///
 /// # Limits and special cases

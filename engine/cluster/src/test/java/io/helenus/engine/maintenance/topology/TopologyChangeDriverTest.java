@@ -55,6 +55,7 @@ final class TopologyChangeDriverTest {
                         _ -> {
                             nowNanos += TimeUnit.HOURS.toNanos(1);
                             outageEndNanos = nowNanos + TimeUnit.SECONDS.toNanos(outageSeconds);
+                            return true;
                         },
                         TimeUnit.SECONDS.toNanos(60));
 

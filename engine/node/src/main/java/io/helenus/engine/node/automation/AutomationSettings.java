@@ -3,6 +3,7 @@ package io.helenus.engine.node.automation;
 import io.helenus.engine.config.Feature;
 import io.helenus.engine.config.Setting;
 import io.helenus.engine.config.ValueKind;
+import io.helenus.engine.maintenance.topology.StepPolicy;
 import io.helenus.engine.server.admin.AdminCommands;
 import io.helenus.engine.server.automation.AutomationStatus;
 import java.time.Duration;
@@ -17,6 +18,8 @@ public final class AutomationSettings implements Feature {
             duration("bootstrap_group_window", 0, Duration.ZERO);
     static final Setting<Duration> GROUP_TIMEOUT =
             duration("bootstrap_group_timeout", 1, Duration.ofMinutes(10));
+    static final Setting<Integer> HANDOVER_STEPS =
+            Setting.ofFeature("handover_steps", ValueKind.integers(0, StepPolicy.STEPS_MAX), 0);
     static final Setting<Duration> REPLACE_AFTER =
             duration("auto_replace_after", 1, Duration.ofMinutes(30));
     static final Setting<Boolean> REPLACE_WIPED =
@@ -45,6 +48,7 @@ public final class AutomationSettings implements Feature {
         return List.of(
                 GROUP_WINDOW,
                 GROUP_TIMEOUT,
+                HANDOVER_STEPS,
                 SPARE,
                 REPLACE_AFTER,
                 REPLACE_WIPED,

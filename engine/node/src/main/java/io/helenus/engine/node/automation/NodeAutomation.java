@@ -1,5 +1,6 @@
 package io.helenus.engine.node.automation;
 
+import io.helenus.engine.config.Setting;
 import io.helenus.engine.config.Settings;
 import io.helenus.engine.maintenance.availability.PeerViews;
 import io.helenus.engine.maintenance.standby.AutoReplacement;
@@ -11,6 +12,7 @@ import io.helenus.engine.maintenance.topology.BalancingWatch;
 import io.helenus.engine.maintenance.topology.GroupDriver;
 import io.helenus.engine.maintenance.topology.JoinPreparation;
 import io.helenus.engine.maintenance.topology.Membership;
+import io.helenus.engine.maintenance.topology.StepPolicy;
 import io.helenus.engine.node.options.ClusterOptions;
 import io.helenus.engine.node.service.NodeContext;
 import io.helenus.engine.server.NodeService;
@@ -115,11 +117,19 @@ public final class NodeAutomation implements NodeService {
 
     public BalancingService newBalancing(TopPartitions partitions) {
         Settings settings = node.settings();
-        return new BalancingService(
-                node,
-                membership,
-                partitions,
-                settings.get(AutomationSettings.BALANCE),
-                settings.get(AutomationSettings.BALANCE_INTERVAL));
+        var balancer =
+                new BalancingService(
+                        node,
+                        membership,
+                        partitions,
+                        settings.get(AutomationSettings.BALANCE),
+                        settings.get(AutomationSettings.BALANCE_INTERVAL));
+        membership.takesStepsBy(
+                new StepPolicy(
+                        settings.get(AutomationSettings.HANDOVER_STEPS),
+                        node.disks()::of,
+                        () -> node.liveSettings().current().get(Setting.STREAM_THROUGHPUT_OUTBOUND),
+                        balancer.survey()::requestsByNode));
+        return balancer;
     }
 }

@@ -86,6 +86,10 @@ public final class BalancingService implements NodeService {
         restEndNanos = node.nanoTime().getAsLong();
     }
 
+    public LoadSurvey survey() {
+        return survey;
+    }
+
     @Override
     public void start() {
         if (isAutomatic) {

@@ -2,7 +2,6 @@ package io.helenus.engine.server.automation;
 
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
-import io.helenus.engine.cluster.NodeState;
 import io.helenus.engine.cluster.PlaceholderAddress;
 import io.helenus.engine.cluster.gossip.GossipListener;
 import io.helenus.engine.server.transport.EventSink;
@@ -25,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// Publishes topology and status events to clients. Membership comes from the metadata log and liveness from gossip, on
 /// different threads and in any order; clients receive the events in this order:
 ///
-/// - `NEW_NODE` when a node has joined and serves clients, not earlier: a client may connect at once.
+/// - `NEW_NODE` when a node has token ranges and serves clients, not earlier: a client may connect at once.
 /// - `UP` after that, and whenever it serves clients again.
 /// - `DOWN` when it cannot be reached or has closed its port for clients.
 /// - `MOVED_NODE` when it has other tokens, `REMOVED_NODE` when it has left. A client that asks for its
@@ -74,12 +73,13 @@ public final class DriverEvents implements GossipListener {
         stateKnown = true;
         stopPermits = state.automation().stopPermits();
         for (ClusterNode node : state.nodes().values()) {
-            if (!node.hostId().equals(self) && node.state() != NodeState.JOINING) {
+            if (!node.hostId().equals(self) && state.isKnownToClients(node)) {
                 member(node, first);
             }
         }
         for (Watched watched : List.copyOf(nodes.values())) {
-            if (state.node(watched.node.hostId()) == null) {
+            ClusterNode node = state.node(watched.node.hostId());
+            if (node == null || !state.isKnownToClients(node)) {
                 removed(watched);
             }
         }

@@ -110,7 +110,7 @@ public record TableTruncation(ClusterMetadata metadata, Timer timer, Predicate<C
         }
         ReplicationParams replication = state.readBy(group);
         boolean isSimple = replication.strategy() == ReplicationParams.Strategy.SIMPLE;
-        Placement placement = Placement.of(state.ring(), replication.onRing());
+        Placement placement = state.readPlacement(replication);
         for (int i = 0; i < placement.rangeCount(); i++) {
             Map<String, List<Member>> quorums =
                     placement.naturalOfRange(i).members().stream()

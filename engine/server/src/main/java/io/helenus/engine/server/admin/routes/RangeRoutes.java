@@ -40,9 +40,7 @@ public record RangeRoutes(NodeControl node) {
             throw AdminException.invalid("There is no ring for the keyspace: " + name);
         }
         Placement placement =
-                Placement.of(
-                        state.ring(),
-                        Ownership.replicationOf(keyspace, request.text("table")).onRing());
+                state.readPlacement(Ownership.replicationOf(keyspace, request.text("table")));
         List<Json> ranges = new ArrayList<>();
         for (int i = 0; i < placement.rangeCount(); i++) {
             List<Json> replicas = new ArrayList<>();

@@ -21,7 +21,6 @@ import io.helenus.engine.server.admin.NodeControl;
 import io.helenus.engine.util.json.Json;
 import io.helenus.gossip.ring.Member;
 import io.helenus.gossip.ring.Murmur3Token;
-import io.helenus.gossip.ring.Placement;
 import io.helenus.gossip.ring.Ring;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -315,6 +314,6 @@ public record RingRoutes(NodeControl node, Supplier<List<String>> notices) {
             Member self = ring.member(node.info().hostId());
             return self == null ? List.of() : List.of(self);
         }
-        return Placement.of(ring, replication.onRing()).natural(token);
+        return view.state().placement(replication).natural(token);
     }
 }

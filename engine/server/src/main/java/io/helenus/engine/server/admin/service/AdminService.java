@@ -38,6 +38,8 @@ public final class AdminService implements NodeControl {
     private static final Logger LOG = LoggerFactory.getLogger(AdminService.class);
     private static final long ASK_NANOS = TimeUnit.MILLISECONDS.toNanos(900);
     private static final long MICROS_PER_SECOND = 1_000_000;
+    private static final String STILL_JOINING =
+            "The node is still joining the cluster; 'helenus node abortbootstrap' aborts that";
 
     /// Of the node, as operators know it from Cassandra.
     private enum Mode {
@@ -94,8 +96,7 @@ public final class AdminService implements NodeControl {
     @Override
     public void requireStarted() {
         if (mode == Mode.JOINING) {
-            throw AdminException.conflict(
-                    "The node is still joining the cluster; 'helenus node abortbootstrap' aborts that");
+            throw AdminException.conflict(STILL_JOINING);
         }
     }
 
@@ -258,6 +259,9 @@ public final class AdminService implements NodeControl {
                 && state.ring().member(metadata.hostId()) != null) {
             throw AdminException.conflict(
                     "The node has been drained, and cannot stream its data: restart it first");
+        }
+        if (self != null && self.state() == NodeState.JOINING) {
+            throw AdminException.conflict(STILL_JOINING);
         }
         if (self != null && self.state() == NodeState.NORMAL) {
             try {

@@ -2,7 +2,6 @@ package io.helenus.engine.server.admin.service;
 
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
-import io.helenus.engine.cluster.NodeState;
 import io.helenus.engine.cluster.PlaceholderAddress;
 import io.helenus.engine.cluster.disk.Disks;
 import io.helenus.engine.schema.KeyspaceSchema;
@@ -72,7 +71,7 @@ public final class ClusterViewSource {
         ClusterState now = state.get();
         List<NodeInfo> peers = new ArrayList<>();
         for (ClusterNode node : now.nodes().values()) {
-            if (node.state() != NodeState.JOINING
+            if (now.isKnownToClients(node)
                     && !node.hostId().equals(self.hostId())
                     && !isWithdrawing(now, node)
                     && !PlaceholderAddress.matches(node.endpoint())) {
