@@ -21,12 +21,12 @@ public interface PurgeRules {
         return mayPurge(timestamp, deletionTime, key, keyOffset);
     }
 
-    /// The same for a live cell of a row that is dead by its [#deciding] column.
+    /// Whether the values of a row may go before the grace period ends, now that its [#deciding] cell is deleted or has expired.
+    /// Asked at most once for a row, and only if it has values.
     ///
-    /// @param deletionTime of that column's tombstone, unsigned seconds; 0 if the cursor has not met one
-    default boolean mayPurgeFromDeadRow(
-            long timestamp, int deletionTime, byte[] key, int keyOffset) {
-        return mayPurge(timestamp, deletionTime, key, keyOffset);
+    /// @param timestamp of that cell
+    default boolean mayPurgeDeadRow(long timestamp, byte[] rowKey, int length) {
+        return false;
     }
 
     /// Whether a row entry with only a clustering spelling may be purged if no element follows it. Must be false for a

@@ -15,6 +15,16 @@ public final class RowPurger {
     private final ByteWriter decided = new ByteWriter(64);
     private boolean isThere;
     private int leftAt; // when it was deleted, as far as that is known
+    private long markerTimestamp;
+    private Values values = Values.KEPT;
+
+    /// What happens to the row's values within the grace period.
+    private enum Values {
+        KEPT,
+        PURGED,
+        /// The deciding cell is dead, and the rules have not been asked yet.
+        UNDECIDED
+    }
 
     /// Appends what is left of an entry to `out`, unless all or nothing is.
     public Remains purge(
@@ -30,7 +40,7 @@ public final class RowPurger {
         if (kind == RowCursor.Kind.ROW) {
             row.wrap(value, valueOffset, valueLength);
             if (rules.deciding() != RowReader.ALL) {
-                decide(rules.deciding());
+                decide(rules);
                 decided.clear().writeBytes(key, keyOffset, keyLength);
                 row.wrap(value, valueOffset, valueLength);
                 if (!isThere) {
@@ -56,28 +66,39 @@ public final class RowPurger {
             decided.clear(); // its row has gone
             isThere = false;
             leftAt = 0;
+            values = Values.KEPT;
         }
         return purgeElement(key, keyOffset, rules, out);
     }
 
-    private void decide(int column) {
+    private void decide(PurgeRules rules) {
+        values = Values.KEPT;
         isThere = false;
         leftAt = 0;
         CellView cell = row.cell();
         while (row.nextCell()) {
-            if (cell.columnId == column) {
+            if (cell.columnId == rules.deciding()) {
                 // A lower value marks a part of a large row, whose last part may be elsewhere.
                 isThere = !cell.isTombstone() && row.array()[cell.valueOffset] <= RowReader.HERE;
                 leftAt = cell.isTombstone() ? cell.time : 0;
+                markerTimestamp = cell.timestamp;
+                values = cell.isLive(rules.nowSeconds()) ? Values.KEPT : Values.UNDECIDED;
             }
         }
     }
 
     /// Whether a live cell belongs to a row that is not there.
     private boolean isLeft(CellView cell, PurgeRules rules, byte[] key, int keyOffset) {
-        return !isThere
-                && rules.deciding() != RowReader.ALL
-                && rules.mayPurgeFromDeadRow(cell.timestamp, leftAt, key, keyOffset);
+        if (rules.deciding() == RowReader.ALL) {
+            return false;
+        }
+        if (values == Values.UNDECIDED) {
+            boolean mayPurge =
+                    rules.mayPurgeDeadRow(markerTimestamp, decided.array(), decided.length());
+            values = mayPurge ? Values.PURGED : Values.KEPT;
+        }
+        return values == Values.PURGED
+                || !isThere && rules.mayPurge(cell.timestamp, leftAt, key, keyOffset);
     }
 
     /// Whether the row has nothing that could go, which is so for most.

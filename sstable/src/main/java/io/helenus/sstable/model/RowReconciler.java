@@ -239,7 +239,8 @@ public final class RowReconciler {
     /// Appends to `out` what is left of an entry without the cells and the liveness of which another entry with the
     /// same key has newer ones. Its deletions stay.
     ///
-    /// @param deciding a column whose cell stays, see [PurgeRules#deciding]
+    /// @param deciding a column whose cell stays, see [PurgeRules#deciding]. If the other entry deletes that cell, it becomes
+    ///     a tombstone with its own timestamp, so that a purge sees that the row is dead
     public Remains dropOverwritten(
             byte[] array,
             int offset,
@@ -265,24 +266,33 @@ public final class RowReconciler {
                                 || other.timestamp() <= row.timestamp());
         writer.beginAs(out, array, row, liveness, true);
         boolean hasOther = other.nextCell();
+        boolean hasDied = false;
         while (row.nextCell()) {
-            while (hasOther && other.cell().columnId < row.cell().columnId) {
+            CellView cell = row.cell();
+            while (hasOther && other.cell().columnId < cell.columnId) {
                 hasOther = other.nextCell();
             }
-            boolean isOverwritten =
-                    hasOther
-                            && other.cell().columnId == row.cell().columnId
-                            && row.cell().columnId != deciding
-                            && !other.cell().isCounter() // which adds to what is there
-                            && other.cell().timestamp > row.cell().timestamp;
-            if (!isOverwritten) {
-                writer.copy(array, row.cell());
+            CellView rival = other.cell();
+            if (!hasOther || rival.columnId != cell.columnId) {
+                writer.copy(array, cell);
+            } else if (cell.columnId != deciding) {
+                // A counter adds to what is there.
+                if (rival.isCounter() || rival.timestamp <= cell.timestamp) {
+                    writer.copy(array, cell);
+                }
+            } else if (rival.isTombstone()
+                    && !cell.isTombstone()
+                    && rival.timestamp >= cell.timestamp) {
+                writer.tombstone(deciding, cell.timestamp, rival.time);
+                hasDied = true;
+            } else {
+                writer.copy(array, cell);
             }
         }
         int kept = writer.count();
         writer.end();
         boolean isEmpty = kept == 0 && !liveness && !row.hasDeletion() && !row.hasSpelling();
-        boolean isSame = kept == row.cellCount() && liveness == row.hasLiveness();
+        boolean isSame = !hasDied && kept == row.cellCount() && liveness == row.hasLiveness();
         if (isSame || isEmpty) {
             out.setLength(start);
             return isSame ? Remains.ALL : Remains.NONE;

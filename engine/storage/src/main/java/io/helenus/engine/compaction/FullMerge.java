@@ -2,6 +2,7 @@ package io.helenus.engine.compaction;
 
 import io.helenus.engine.compaction.strategy.StrategyOptions;
 import io.helenus.engine.compaction.strategy.TableCompaction.Overlapping;
+import io.helenus.engine.storage.Erasure;
 import io.helenus.engine.storage.SSTable;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,9 +33,10 @@ final class FullMerge {
     /// A time-window table that cannot split its output, such as a view, merges each window by itself. That is not enough to erase a dead
     /// view row, whose values and deciding tombstone may be in different windows.
     private static List<CompactionPlan> plans(TableState table) {
+        Erasure erasure = table.store.settings().erasure();
         if (!(table.settings.strategy() instanceof StrategyOptions.TimeWindow options)
                 || options.splits()
-                || table.store.settings().erasure().erasesDeadViewRows()) {
+                || erasure.isBounded() && erasure.purgesDeadViewRows()) {
             return OperatorPlans.major(table, false);
         }
         Map<Long, List<SSTable>> windows = new TreeMap<>();

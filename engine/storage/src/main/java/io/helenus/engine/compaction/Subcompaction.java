@@ -4,6 +4,7 @@ import io.helenus.engine.compaction.merge.CacheWarmer;
 import io.helenus.engine.compaction.merge.InputSizes;
 import io.helenus.engine.compaction.merge.MergeInputs;
 import io.helenus.engine.compaction.merge.MergeMemory;
+import io.helenus.engine.compaction.merge.OverlapMarkers;
 import io.helenus.engine.compaction.merge.OverlapTimestamps;
 import io.helenus.engine.compaction.merge.Purge;
 import io.helenus.engine.compaction.output.CompactionOutput;
@@ -46,6 +47,7 @@ final class Subcompaction implements Closeable {
     private final long bytesTotal;
     private final List<RunCursor> sources = new ArrayList<>();
     private final OverlapTimestamps outside;
+    private final OverlapMarkers markers;
     private final Purge purge;
     private final CacheWarmer warmer;
     private final CompactionOutput output;
@@ -81,12 +83,14 @@ final class Subcompaction implements Closeable {
         rowsBySources = new long[plan.files().size() + 1];
         warmer = new CacheWarmer(cacheBytes);
         outside = new OverlapTimestamps(table, plan.all());
+        markers = new OverlapMarkers(table, plan.files());
         purge =
                 new Purge(
                         job.settings(),
                         nowSeconds,
                         limits.of(plan.files()),
                         outside::oldest,
+                        markers,
                         job::isStopped);
         WindowLayouts layouts = table.settings().layouts().get();
         long oldest =
@@ -141,7 +145,11 @@ final class Subcompaction implements Closeable {
         if (!merged) {
             Cursors open = cursors == null ? open() : cursors;
             cursors = open;
-            merged = pump(open, itemsPerStep);
+            try {
+                merged = pump(open, itemsPerStep);
+            } finally {
+                markers.release();
+            }
             bytesDone = merged ? bytesTotal : Math.clamp(position(), bytesDone, bytesTotal);
         }
         boolean isIndexed = merged && output.finishAndIndex(itemsPerStep);
@@ -178,12 +186,7 @@ final class Subcompaction implements Closeable {
                                         (cursor, _) -> coverLargeBlocks(cursor, 0)),
                                 withOverwrites,
                                 job.settings().deciding());
-        return new Cursors(
-                merge,
-                job.table()
-                        .settings()
-                        .erasure()
-                        .withoutDeadViewRows(new PurgingCursor(top, purge)));
+        return new Cursors(merge, new PurgingCursor(top, purge));
     }
 
     private void coverLargeBlocks(SSTableCursor cursor, int run) {

@@ -7,12 +7,13 @@ import io.helenus.sstable.model.RowReader;
 import java.util.Collection;
 import java.util.function.BooleanSupplier;
 
-/// A table's bound on how long deleted data stays on disk: the option `purge_within_seconds`.
+/// Which deleted data of a table leaves the disk early: all of it within the option `purge_within_seconds`, and the values of dead view
+/// rows at the next compaction.
 ///
 /// @param withinSeconds 0 for no bound
 /// @param deciding see [io.helenus.sstable.model.PurgeRules#deciding]
-/// @param mayStoreTime whether the feature level allows the time of the last purge in the manifest
-public record Erasure(long withinSeconds, int deciding, BooleanSupplier mayStoreTime) {
+/// @param isAtLevelTen whether the cluster has that feature level
+public record Erasure(long withinSeconds, int deciding, BooleanSupplier isAtLevelTen) {
     public static final Erasure NONE = new Erasure(0, RowReader.ALL, () -> false);
 
     /// The bound of the files that these tables share; 0 if none of them has one.
@@ -28,13 +29,14 @@ public record Erasure(long withinSeconds, int deciding, BooleanSupplier mayStore
         return withinSeconds > 0;
     }
 
-    /// Whether the table is a bounded view that can have [DeadViewRows].
-    public boolean erasesDeadViewRows() {
-        return isBounded() && deciding != RowReader.ALL;
+    /// Whether the table is a view whose dead rows lose their values without a grace period. A node of release 1.3 would see them as
+    /// missing and repair them, which only a bound is worth.
+    public boolean purgesDeadViewRows() {
+        return deciding != RowReader.ALL && (isBounded() || isAtLevelTen.getAsBoolean());
     }
 
-    /// Applies [DeadViewRows]. Repair does so too, or replicas that compact at different times would restore each other's values.
+    /// Applies [DeadViewRows] for repair. Replicas that compact at different times would otherwise restore each other's values.
     public RowCursor withoutDeadViewRows(RowCursor rows) {
-        return erasesDeadViewRows() ? new PurgingCursor(rows, new DeadViewRows(deciding)) : rows;
+        return purgesDeadViewRows() ? new PurgingCursor(rows, new DeadViewRows(deciding)) : rows;
     }
 }

@@ -45,8 +45,16 @@
 /// at a time. Compaction purges cells that have no live marker in its input, so every mutation with a part of a row has one.
 /// Until the last part, that is a marker with a lower value: it keeps the row hidden, and loses to the match marker.
 ///
-/// Every change of the marker rewrites all cells of the view row. With `purge_within_seconds`, compaction and repair rely on that to drop
-/// the values of a dead row at once ([io.helenus.engine.storage.read.DeadViewRows]).
+/// # What a former view key keeps
+///
+/// Every change of the marker rewrites all cells of the view row, so ordering needs only the tombstones of a dead row. Its values need no
+/// grace period. Three mechanisms rely on that, from feature level 10 or with `purge_within_seconds`:
+///
+/// - A compaction drops the values once the marker is deleted or expired in its SSTables, unless the replica has a newer marker
+///   elsewhere ([io.helenus.engine.compaction.merge.OverlapMarkers]). It therefore never changes what the replica returns.
+/// - Surveys count them as dead, and sweeps drop them while the tombstone is still in another SSTable.
+/// - Merkle trees and read repair ignore them ([io.helenus.engine.storage.read.DeadViewRows]). Replicas that compact at different times
+///   are equal, and a repair that revives a row sends its values too.
 ///
 /// A view's `WHERE` clause filters on the base table's key, so a row either always or never matches it.
 @NullMarked

@@ -22,6 +22,7 @@ public final class Purge implements PurgeRules {
     private final long gcBefore;
     private final PurgeLimits.ByToken verified;
     private final Outside outside;
+    private final OverlapMarkers markers;
     private final DroppedContent dropped;
     private final BooleanSupplier stopped;
     private final ByteWriter partition = new ByteWriter();
@@ -33,12 +34,14 @@ public final class Purge implements PurgeRules {
             long nowSeconds,
             PurgeLimits.ByToken verified,
             Outside outside,
+            OverlapMarkers markers,
             BooleanSupplier stopped) {
         this.table = table;
         this.nowSeconds = nowSeconds;
         gcBefore = nowSeconds - table.gcGraceSeconds();
         this.verified = verified;
         this.outside = outside;
+        this.markers = markers;
         dropped = new DroppedContent(table.dropped());
         this.stopped = stopped;
     }
@@ -83,6 +86,11 @@ public final class Purge implements PurgeRules {
         earliestUnverifiedSeconds =
                 Math.min(earliestUnverifiedSeconds, Integer.toUnsignedLong(deletionTime));
         return false;
+    }
+
+    @Override
+    public boolean mayPurgeDeadRow(long timestamp, byte[] rowKey, int length) {
+        return markers.staysDead(timestamp, rowKey, length);
     }
 
     /// A spelling deletes nothing, so it has no grace period. Newer writes have their own spelling.

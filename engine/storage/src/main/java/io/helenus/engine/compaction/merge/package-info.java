@@ -6,6 +6,7 @@
 /// | `MergeInputs` | opens the cursors of a merge |
 /// | `MergeMemory` | the memory budget of all merges |
 /// | `OversizedMerges` | detects merges that the node does not survive |
+/// | `Purge` | decides what a merge drops; `OverlapTimestamps` and `OverlapMarkers` check the rest of the table |
 /// | `CacheWarmer` | loads the outputs' blocks for the data that was hot |
 ///
 /// # Memory

@@ -1,6 +1,7 @@
 package io.helenus.engine.compaction.space;
 
 import io.helenus.engine.compaction.merge.MergeInputs;
+import io.helenus.engine.compaction.merge.OverlapMarkers;
 import io.helenus.engine.compaction.merge.OverlapTimestamps;
 import io.helenus.engine.compaction.merge.Purge;
 import io.helenus.engine.storage.SSTable;
@@ -50,6 +51,7 @@ final class BlockSampler implements AutoCloseable {
     private final List<SSTable> neighbours;
 
     private final OverlapTimestamps outside;
+    private final OverlapMarkers markers;
     private final SSTablePoint point = new SSTablePoint();
     private final List<byte[]> partitions = new ArrayList<>();
     private byte[] start = {};
@@ -61,6 +63,7 @@ final class BlockSampler implements AutoCloseable {
         this.rules = rules;
         index = new BlockExporter(file.reader(), file.table().settings().sstable());
         outside = new OverlapTimestamps(file.table(), List.of(file));
+        markers = new OverlapMarkers(file.table(), List.of(file));
         neighbours = MergeInputs.shadowing(file.table(), List.of(file), true);
     }
 
@@ -90,6 +93,7 @@ final class BlockSampler implements AutoCloseable {
             return Sample.LIVE;
         } finally {
             point.clear();
+            markers.release();
         }
     }
 
@@ -157,6 +161,7 @@ final class BlockSampler implements AutoCloseable {
                         rules.nowSeconds(),
                         rules.limits().of(List.of(file)),
                         older,
+                        markers,
                         () -> false));
     }
 

@@ -4,6 +4,7 @@ import io.helenus.sstable.model.PurgeRules;
 
 /// Purges the values of the view rows whose base row has moved to another view key, and nothing else. They need no grace period: the
 /// tombstone of the deciding cell stays and keeps the row dead, and a base row that returns to the key writes all its cells again.
+/// For cursors that have merged all of a replica's sources.
 public record DeadViewRows(int deciding) implements PurgeRules {
     /// Before anything expires.
     @Override
@@ -16,11 +17,9 @@ public record DeadViewRows(int deciding) implements PurgeRules {
         return false;
     }
 
-    /// A cursor that is reversed, or begins inside a row, meets the elements of a live row without its deciding cell.
     @Override
-    public boolean mayPurgeFromDeadRow(
-            long timestamp, int deletionTime, byte[] key, int keyOffset) {
-        return deletionTime != 0;
+    public boolean mayPurgeDeadRow(long timestamp, byte[] rowKey, int length) {
+        return true;
     }
 
     @Override

@@ -36,11 +36,13 @@ final class PageScanner {
     /// What hashes leave out. All replicas of a session use the same times.
     ///
     /// @param deciding see [PurgeRules#deciding]
+    /// @param purgesDeadRows whether compactions drop the values of dead view rows at once
     record Canonical(
             long nowSeconds,
             long graceSeconds,
             DroppedCells dropped,
             int deciding,
+            boolean purgesDeadRows,
             ColdExclusion cold)
             implements PurgeRules {
         @Override
@@ -54,6 +56,11 @@ final class PageScanner {
                 long timestamp, int deletionTime, int expiry, byte[] key, int keyOffset) {
             return Integer.toUnsignedLong(expiry) < cold.verifiedBefore()
                     && mayPurge(timestamp, deletionTime, key, keyOffset);
+        }
+
+        @Override
+        public boolean mayPurgeDeadRow(long timestamp, byte[] rowKey, int length) {
+            return purgesDeadRows;
         }
 
         @Override

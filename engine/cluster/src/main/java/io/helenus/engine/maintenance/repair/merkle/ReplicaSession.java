@@ -197,6 +197,7 @@ final class ReplicaSession {
                             isScreening
                                     ? RowReader.ALL
                                     : environment.topology().decidingColumn(table.name().id()),
+                            table.settings().erasure().purgesDeadViewRows(),
                             isScreening ? excludeCold(view, nowSeconds) : ColdExclusion.NONE);
             LongPredicate afterSlice =
                     bytesRead -> {

@@ -89,7 +89,7 @@ final class ViewRowRepair {
         writeElements(expected, actual, floor, out);
     }
 
-    /// The base row may come back to it, with the same cells: so they stay.
+    /// Deletes only the marker: the base row may come back with the same cells, which a row deletion would shadow.
     private void leave(BaseRow actual, MutationWriter out) {
         Cell last = cells(actual).get(decider);
         if (last != null) {
@@ -163,6 +163,9 @@ final class ViewRowRepair {
         wanted.values().removeIf(cell -> !cell.isLive(nowSeconds));
         Map<ByteBuffer, Cell> is = elements(actual);
         Map<Integer, Long> deleted = actual.deletedColumns();
+        // Any view replica may have purged the elements of a dead row.
+        Cell marker = cells(actual).get(decider);
+        boolean isRevived = marker != null && !marker.isLive(nowSeconds);
         wanted.forEach((suffix, cell) -> {
             Cell known = is.remove(suffix);
             if (known == null || !known.isLive(nowSeconds) || !known.isSame(cell)) {
@@ -171,6 +174,8 @@ final class ViewRowRepair {
                 long under = Math.max(floor, deletedTo);
                 under = known == null ? under : Math.max(under, known.view().timestamp());
                 writeElement(suffix, cell, newer(cell.view().timestamp(), under), out);
+            } else if (isRevived) {
+                writeElement(suffix, cell, cell.view().timestamp(), out);
             }
         });
         is.values().removeIf(cell -> !cell.isLive(nowSeconds));
