@@ -20,6 +20,9 @@ final class PageWriter {
     /// Bounds the first page of a query without a `LIMIT`, which would otherwise outlast a driver's timeout on a large heap.
     private static final int UNLIMITED_PAGE_BYTES_MAX = 64 << 20;
 
+    /// A seek costs about as much as stepping over so many rows.
+    private static final int ROWS_BEFORE_SEEK = 4;
+
     private long bytesMax;
     private final SpareBuffers spares;
     private final PagingCipher cipher;
@@ -60,6 +63,12 @@ final class PageWriter {
 
     private final RowGroup group;
 
+    /// The plan's grouping if the reader may skip all but the first row of a group; otherwise null.
+    private @Nullable Grouping skipped;
+
+    /// The rows of the current partition that were added to the last group.
+    private int groupedRows;
+
     private int groupKeyIndex;
     private final SortedRows sorted = new SortedRows(rows);
     private boolean isSorted;
@@ -95,6 +104,8 @@ final class PageWriter {
         hasMore = false;
         full = false;
         firstPageBytes = 0;
+        skipped = null;
+        groupedRows = 0;
         if (!selectPlan.simpleRow() && isPaged() && request.pagingState == null) {
             startFirstPage(limit);
         }
@@ -119,6 +130,12 @@ final class PageWriter {
         if (bytes > pageBytesUsual) {
             pageBytesMax = limit <= pageRowsMax ? bytes : Math.min(bytes, UNLIMITED_PAGE_BYTES_MAX);
         }
+    }
+
+    /// After [#start]: lets the reader skip the rows that do not change the result of their group.
+    void skipUnusedRows() {
+        Grouping grouping = plan().grouping();
+        skipped = grouping != null && grouping.firstRowSuffices() ? grouping : null;
     }
 
     /// After [#start], for a result whose clients always continue from its last row.
@@ -177,6 +194,7 @@ final class PageWriter {
 
     void startPartition(int limit) {
         leftInPartition = limit;
+        groupedRows = 0;
     }
 
     /// No group goes on in another partition.
@@ -214,7 +232,20 @@ final class PageWriter {
     }
 
     boolean isPartitionDone() {
-        return leftInPartition == 0;
+        return leftInPartition == 0
+                || groupedRows > 0 && skipped != null && skipped.needsOneRowPerPartition();
+    }
+
+    /// Writes the bound behind the open group, if its other rows are not needed and a seek is worth it.
+    ///
+    /// @return whether it has
+    boolean writeGroupEnd(ByteWriter out) {
+        if (skipped == null || groupedRows < ROWS_BEFORE_SEEK) {
+            return false;
+        }
+        groupedRows = 0;
+        group.writeEnd(out, plan().reversed());
+        return true;
     }
 
     /// Takes the row into the result or into its group, or notes that there is more than fits the page.
@@ -392,11 +423,13 @@ final class PageWriter {
                 return false;
             }
             group.open(row, key, keyOffset, keyLength);
+            groupedRows = 0;
             if (isSorted) {
                 setSortKey(row, key, keyOffset, keyLength, keyIndex);
             }
         }
         group.add(row);
+        groupedRows++;
         groupKeyIndex = keyIndex;
         return true;
     }

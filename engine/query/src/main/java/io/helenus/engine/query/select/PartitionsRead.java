@@ -222,7 +222,7 @@ final class PartitionsRead {
                     }
                 }
                 endRow();
-                if (wanted == null && reader.isLive() && !isDone()) {
+                if (reader.isLive() && !isDone() && !rows.skipGroup() && wanted == null) {
                     rows.skipRun(cursor, budget.mayBlock() ? null : lastRow);
                 }
             } while (budget.take() && !isDone());

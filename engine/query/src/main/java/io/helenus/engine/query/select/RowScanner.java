@@ -281,6 +281,17 @@ final class RowScanner {
         offer(reader.keyArray(), reader.keyOffset(), reader.keyLength());
     }
 
+    /// After [#offerRow]: seeks past the rest of the row's group, if the result does not need it.
+    ///
+    /// @return whether it has
+    boolean skipGroup() {
+        boolean skips = page.writeGroupEnd(key);
+        if (skips) {
+            reader.skipTo(key.array(), 0, key.length());
+        }
+        return skips;
+    }
+
     private void offerSiblings(SiblingCursor current) {
         if (current.liveVersions() > SiblingLimit.WARN && !hasWarnedOfSiblings) {
             hasWarnedOfSiblings = true;

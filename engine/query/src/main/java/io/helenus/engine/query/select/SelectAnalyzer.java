@@ -135,10 +135,7 @@ public final class SelectAnalyzer {
         if (SelectPlan.needsFiltering(where, ordering != null) && !mayFilter) {
             throw CqlException.invalid(WhereAnalyzer.NEEDS_FILTERING);
         }
-        List<Integer> filterColumns = new ArrayList<>();
-        for (RowFilter filter : where.filters()) {
-            filterColumns.add(fetched.addElement(filter.column(), filter.testedKey()));
-        }
+        List<Integer> filterColumns = filterColumns(where);
         List<Selector> operands = operands(where.extended());
         int sortedColumns = 0;
         if (followsClustering && !where.partitions().isAtMostOneKey()) {
@@ -151,6 +148,7 @@ public final class SelectAnalyzer {
         boolean returnsRowsAsStored =
                 isPlain && grouping == null && !select.distinct() && !table.keepsSiblings();
         boolean copiesRows = returnsRowsAsStored && where.filters().isEmpty() && sortedColumns == 0;
+        boolean reversed = followsClustering && isReversed(orderings.getFirst());
         return new SelectPlan(
                 table,
                 where,
@@ -168,11 +166,13 @@ public final class SelectAnalyzer {
                 limit(select.perPartitionLimit(), "[per_partition_limit]"),
                 select.distinct(),
                 select.allowFiltering(),
-                followsClustering && isReversed(orderings.getFirst()),
+                reversed,
                 sortedColumns,
                 ordering,
                 nearest,
-                grouping,
+                grouping == null
+                        ? null
+                        : grouping.computing(aggregateFunctions, table, where, reversed),
                 aggregateFunctions,
                 returnsRowsAsStored && !isPartitionRead && readsOneEntry(where),
                 select.changes() == null && masksKey(),
@@ -201,6 +201,14 @@ public final class SelectAnalyzer {
                             case REGULAR -> false;
                         };
         selectors.forEach(selector -> SingleValue.addChecks(selector, isExempt, aggregates));
+    }
+
+    private List<Integer> filterColumns(WhereClause where) {
+        List<Integer> columns = new ArrayList<>();
+        for (RowFilter filter : where.filters()) {
+            columns.add(fetched.addElement(filter.column(), filter.testedKey()));
+        }
+        return columns;
     }
 
     private boolean masksKey() {

@@ -156,7 +156,8 @@ public final class SelectExecution {
         if (command.kind() == ReadCommand.Kind.SCAN && selectPlan.isLikelySmall(request)) {
             command.fillCache();
         }
-        if (selectPlan.returnsMostRows()) {
+        if (selectPlan.returnsMostRows()
+                || selectPlan.aggregates() && rowsPerPartition(selectPlan) == 1) {
             // A replica that ended its response between two siblings would split a row over two
             // snapshots.
             long extra = selectPlan.table().keepsSiblings() ? SiblingLimit.MAX : 0;
@@ -187,12 +188,17 @@ public final class SelectExecution {
             return 1;
         }
         boolean takesEveryRow =
-                !selectPlan.aggregates()
-                        && !selectPlan.sorted()
+                !selectPlan.sorted()
                         && where.filters().isEmpty()
                         && where.extended() == null
                         && commands.positions() == null;
-        return takesEveryRow ? values.perPartitionLimit() : Integer.MAX_VALUE;
+        Grouping grouping = selectPlan.grouping();
+        if (takesEveryRow && grouping != null && grouping.needsOneRowPerPartition()) {
+            return 1;
+        }
+        return takesEveryRow && !selectPlan.aggregates()
+                ? values.perPartitionLimit()
+                : Integer.MAX_VALUE;
     }
 
     /// Lets the command of [#begin] omit long runs of dead rows, dead elements and stale postings.
@@ -215,6 +221,7 @@ public final class SelectExecution {
         if (selectPlan.simpleRow()) {
             return;
         }
+        page.skipUnusedRows();
         // For one partition the command's row limit suffices, and its responses can be used for
         // read repair.
         int limit = rowsPerPartition(selectPlan);

@@ -107,7 +107,10 @@ final class TokensRead {
                 rows.offerRow();
                 if (page.isPartitionDone()) {
                     skipPartition();
-                } else if (ranges == null && !page.isDone() && !rows.watchesPartitions()) {
+                } else if (!page.isDone()
+                        && !rows.skipGroup()
+                        && ranges == null
+                        && !rows.watchesPartitions()) {
                     rows.skipRun(cursor, null);
                 }
             }

@@ -55,6 +55,13 @@
 /// | ciphertext |      | of i32 length and the state, padded with zeros to a power of two, at least 256 |
 /// | tag        | u128 |                                                                                |
 ///
+/// # Groups that need only their first row
+///
+/// Without aggregates, or with only the `min` or `max` of the clustering column by which a group's rows arrive, the first row gives
+/// the result (`Grouping.firstRowSuffices`). A group of whole partitions is then read like `PER PARTITION LIMIT 1`, also on
+/// replicas. In a smaller group the reader seeks after four rows. Replicas do not know these groups, so the coordinator seeks
+/// within their responses, and begins its next request behind the group.
+///
 /// # Cost of an index
 ///
 /// On one replica, an index makes a query at most about twice as expensive as filtering, even if most rows match. A

@@ -2,6 +2,7 @@ package io.helenus.engine.query.selector;
 
 import io.helenus.engine.query.value.Evaluation;
 import io.helenus.engine.query.value.Slice;
+import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.NativeType;
 import io.helenus.engine.util.budget.Charge;
@@ -30,6 +31,13 @@ public abstract class Aggregate {
         default void requireSingleValue() {}
     }
 
+    /// The order of the rows that a group has in one partition.
+    ///
+    /// @param column by which they are sorted; null if that is not known
+    /// @param isWholeGroup whether the group has no rows in other partitions
+    public record RowOrder(
+            @Nullable ColumnSchema column, boolean isDescending, boolean isWholeGroup) {}
+
     private final CqlType type;
 
     Aggregate(CqlType type) {
@@ -41,6 +49,12 @@ public abstract class Aggregate {
     }
 
     public abstract State start();
+
+    /// Whether the result is the same without the later rows of each partition, provided that this holds for all aggregates of
+    /// the statement.
+    public boolean needsOnlyFirstRow(RowOrder order) {
+        return false;
+    }
 
     /// Whether it is `COUNT(*)`, whose state uses no value of a row.
     public final boolean countsRows() {
@@ -103,6 +117,13 @@ public abstract class Aggregate {
             super(argument.type());
             this.argument = argument;
             this.max = max;
+        }
+
+        @Override
+        public boolean needsOnlyFirstRow(RowOrder order) {
+            return max == order.isDescending()
+                    && argument instanceof Selector.Column column
+                    && column.schema().equals(order.column());
         }
 
         @Override
@@ -170,6 +191,11 @@ public abstract class Aggregate {
         First(Selector argument) {
             super(argument.type());
             this.argument = argument;
+        }
+
+        @Override
+        public boolean needsOnlyFirstRow(RowOrder order) {
+            return true;
         }
 
         @Override

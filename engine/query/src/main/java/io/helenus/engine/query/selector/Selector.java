@@ -108,6 +108,10 @@ public abstract class Selector {
             this.column = column;
         }
 
+        ColumnSchema schema() {
+            return column;
+        }
+
         /// Among the fetched columns.
         public int index() {
             return index;

@@ -44,6 +44,12 @@ public final class SingleValue extends Aggregate {
         }
     }
 
+    /// The check is not made if all results are those of the group's first row.
+    @Override
+    public boolean needsOnlyFirstRow(RowOrder order) {
+        return order.isWholeGroup();
+    }
+
     @Override
     public State start() {
         return new Comparison();

@@ -45,7 +45,7 @@ final class RandomReads {
                                     + (table.oneIn(3) ? table.severalRows() : maybeSlice())
                                     + limits();
                     case 4 -> select() + (table.oneIn(2) ? "" : " WHERE " + tokens()) + limits();
-                    case 5 -> overPartitions();
+                    case 5 -> table.isWide() && table.oneIn(2) ? firstRows() : overPartitions();
                     case 6, 7 ->
                             select()
                                     + " WHERE "
@@ -73,6 +73,31 @@ final class RandomReads {
         return table.oneIn(2)
                 ? "SELECT DISTINCT %s%s FROM t".formatted(key, table.hasStatics ? ", s" : "")
                 : "SELECT %s, %s FROM t GROUP BY %s".formatted(key, aggregates(), key);
+    }
+
+    /// Groups that their first row decides, unless a `min` or `max` opposes the order of reading.
+    private String firstRows() {
+        int depth = random.nextInt(table.clusteringNames().size());
+        List<String> key = new ArrayList<>(List.of(table.partitionNames()));
+        key.addAll(table.clusteringNames().subList(0, depth));
+        String next = table.clusteringNames().get(depth);
+        String extreme = "SELECT %s(%s) FROM t".formatted(table.oneIn(2) ? "min" : "max", next);
+        String grouped = " GROUP BY " + String.join(", ", key);
+        String select = table.oneIn(2) ? select() : extreme;
+        return switch (random.nextInt(5)) {
+            case 0 -> select + grouped + limits();
+            case 1 -> select + " WHERE " + filters() + grouped + limits() + " ALLOW FILTERING";
+            case 2 -> select + " WHERE " + table.severalPartitions() + maybeSlice() + grouped;
+            case 3 -> extreme + " WHERE " + table.severalPartitions() + maybeSlice();
+            default ->
+                    select
+                            + " WHERE "
+                            + table.partition(table.anyPartition())
+                            + maybeSlice()
+                            + grouped
+                            + order(table.oneIn(2))
+                            + limits();
+        };
     }
 
     private String aggregates() {

@@ -139,6 +139,10 @@ final class RandomTable {
         return join(partitionKey, ", ", Key::name);
     }
 
+    List<String> clusteringNames() {
+        return clustering.stream().map(Key::name).toList();
+    }
+
     String partitionValues(int partition) {
         return join(partitionKey, ", ", key -> key.value(partition));
     }
