@@ -32,6 +32,15 @@ final class ComputedViewRows {
         this.writer = writer;
     }
 
+    /// For a write that changes nothing here: only an item that has lost needs updates.
+    void removeSuperseded(RowChange write, long nowSeconds, ViewWrites out) {
+        ViewKeyCell written = ViewKeyCell.of(write.change().entry, definition.source(), row);
+        ViewKeyCell after = ViewKeyCell.of(write.after(), definition.source(), row);
+        if (written == null || after == null || !written.isSame(after)) {
+            change(write, nowSeconds, out);
+        }
+    }
+
     void change(RowChange write, long nowSeconds, ViewWrites out) {
         ViewKeyCell before = ViewKeyCell.of(write.old().entry, definition.source(), row);
         ViewKeyCell written = ViewKeyCell.of(write.change().entry, definition.source(), row);

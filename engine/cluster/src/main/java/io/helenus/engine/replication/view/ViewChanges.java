@@ -52,7 +52,7 @@ final class ViewChanges implements AttachedViews.Changes {
     private final ElementView element = new ElementView();
 
     /// A large write can outlast the timeout of the node that replays it as a hint. The retry has to be fast, or the hint
-    /// would never be acknowledged.
+    /// would never be acknowledged. A restore reads each row once from every replica of its source.
     private final boolean skipsRedundantRows;
 
     /// Null if every clustering value of the table has only one spelling.
@@ -108,7 +108,7 @@ final class ViewChanges implements AttachedViews.Changes {
                 change.add(reader);
             }
         }
-        skipsRedundantRows = isLarge(written);
+        skipsRedundantRows = isLarge(written) || base.isBeingRestored();
         spellings =
                 Spellings.mayBeNeeded(base.clustering())
                         ? new InheritedSpellings(schemaEpoch, baseWrites)

@@ -63,7 +63,7 @@ public final class ViewRows {
     /// may have applied that key.
     void removeSuperseded(RowChange write, long nowSeconds, ViewWrites out) {
         if (computed != null) {
-            computed.change(write, nowSeconds, out);
+            computed.removeSuperseded(write, nowSeconds, out);
         } else if (mapping.isDecided()) {
             byte[] after = write.after();
             atRow(write.change().position, write.keyEntry());

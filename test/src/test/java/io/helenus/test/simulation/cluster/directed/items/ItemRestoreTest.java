@@ -3,11 +3,13 @@ package io.helenus.test.simulation.cluster.directed.items;
 import static io.helenus.test.simulation.machine.World.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.helenus.engine.cluster.messaging.Verb;
 import io.helenus.engine.dynamodb.api.Input;
 import io.helenus.test.simulation.cluster.directed.Directed;
 import io.helenus.test.simulation.cluster.directed.Script;
 import io.helenus.test.simulation.machine.disk.Disk;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -61,6 +63,35 @@ final class ItemRestoreTest {
         items.call(RESTORE.formatted("items", "items", LATEST));
 
         assertRestored(items, "items");
+    }
+
+    /// The archive has each item three times, and each of the three replicas restores all these copies.
+    @Test
+    void theCopiesOfAnItemCauseNoFurtherIndexUpdates(Script script) {
+        script.settings.put("backup_location", "file://" + script.world.newDisk("store").path);
+        Items.useScriptKeyspace(script);
+        script.start(3);
+        Items items = Items.create(script);
+        String key = "g".repeat(1_000);
+        IntStream.range(0, ITEMS).forEach(i -> items.put(i, key));
+        items.call(ENABLE.formatted("items"));
+        script.sleep(SECOND);
+        AtomicLong sent = new AtomicLong();
+        try (var _ =
+                script.faults.drop(frame -> {
+                    sent.addAndGet(frame.isRequest(Verb.WRITE) ? frame.payloadBytes() : 0);
+                    return false;
+                })) {
+            items.call(RESTORE.formatted("items", "copy", LATEST));
+            script.await(
+                    "the table is active",
+                    120,
+                    () -> items.describe("copy").string("TableStatus").equals("ACTIVE"));
+        }
+
+        // Three replicas update two others. Both indexes have the key in their own key and in the item.
+        long once = 3L * 2 * 4 * key.length() * ITEMS;
+        assertThat(sent.get()).isBetween(once / 2, once * 3 / 2);
     }
 
     @Test
