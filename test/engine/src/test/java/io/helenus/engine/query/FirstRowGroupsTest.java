@@ -91,7 +91,9 @@ final class FirstRowGroupsTest {
     }
 
     private static void assertSkips(EmbeddedCluster cluster, LocalNode node, String select) {
-        assertThat(compare(cluster, node, select).entries()).as(select).isLessThan(ROWS_PER_DAY / 5);
+        assertThat(compare(cluster, node, select).entries())
+                .as(select)
+                .isLessThan(ROWS_PER_DAY / 5);
     }
 
     private static Read compare(EmbeddedCluster cluster, LocalNode node, String select) {
@@ -101,9 +103,11 @@ final class FirstRowGroupsTest {
         return skipping;
     }
 
-    private static Read read(EmbeddedCluster cluster, LocalNode node, String select, boolean skips) {
+    private static Read read(
+            EmbeddedCluster cluster, LocalNode node, String select, boolean skips) {
         cluster.nodes()
-                .forEach(each -> each.storage().shortcuts().setEnabled(Shortcut.SKIP_UNSELECTED, skips));
+                .forEach(each ->
+                        each.storage().shortcuts().setEnabled(Shortcut.SKIP_UNSELECTED, skips));
         long before = entries(cluster);
         List<String> lines = new ArrayList<>();
         byte[] state = null;
@@ -117,6 +121,8 @@ final class FirstRowGroupsTest {
     }
 
     private static long entries(EmbeddedCluster cluster) {
-        return cluster.nodes().stream().mapToLong(each -> each.storage().readWork().entries()).sum();
+        return cluster.nodes().stream()
+                .mapToLong(each -> each.storage().readWork().entries())
+                .sum();
     }
 }

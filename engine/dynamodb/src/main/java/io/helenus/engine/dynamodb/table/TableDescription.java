@@ -188,7 +188,8 @@ record TableDescription(Backend backend, ItemTable table, Call call, Output out)
     }
 
     private void size(String bytesMember, @Nullable ItemIndex index) {
-        // The estimate of a small table is exact, and would show the size of each write. Clients poll a table that is being filled.
+        // The estimate of a small table is exact, and would show the size of each write. Clients
+        // poll a table that is being filled.
         SizeEstimate size =
                 call.caller().mayRead(table.schema()) && !table.schema().isIncomplete()
                         ? SizeEstimate.of(backend, table, index)

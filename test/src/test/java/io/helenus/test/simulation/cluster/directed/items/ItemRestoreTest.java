@@ -89,7 +89,8 @@ final class ItemRestoreTest {
                     () -> items.describe("copy").string("TableStatus").equals("ACTIVE"));
         }
 
-        // Three replicas update two others. Both indexes have the key in their own key and in the item.
+        // Three replicas update two others. Both indexes have the key in their own key and in the
+        // item.
         long once = 3L * 2 * 4 * key.length() * ITEMS;
         assertThat(sent.get()).isBetween(once / 2, once * 3 / 2);
     }

@@ -87,7 +87,7 @@ final class FormerViewKeysTest {
             script.postAll("/v1/flush"); // so each tombstone is in another SSTable than its values
         }
         SimulatedNode node = script.node(0);
-        long live = rows * bytes;
+        long live = (long) rows * bytes;
         script.await(
                 "four of the five copies count as dead",
                 120,
@@ -105,7 +105,11 @@ final class FormerViewKeysTest {
         assertThat(script.table(node, "by_g").isClean()).as("nothing was repaired").isTrue();
 
         script.execute(ALL, SET_G, 0, 7);
-        assertThat(script.execute(node, ONE, "SELECT k FROM by_g WHERE g = 0 AND y > 0x ALLOW FILTERING"))
+        assertThat(
+                        script.execute(
+                                node,
+                                ONE,
+                                "SELECT k FROM by_g WHERE g = 0 AND y > 0x ALLOW FILTERING"))
                 .hasToString("[[7]]");
     }
 
@@ -181,7 +185,8 @@ final class FormerViewKeysTest {
         repair(script, "base", "items");
         script.awaitReplay();
         script.sleep(5 * SECOND); // all TTLs
-        // Read repair can spread a row that only one base replica had. Without hints, only its paired view replica deletes it.
+        // Read repair can spread a row that only one base replica had. Without hints, only its
+        // paired view replica deletes it.
         assertReplicasMatch(script, hasHints);
         script.postAll("/v1/flush");
         script.post(script.node(0), "/v1/compact");
@@ -209,7 +214,9 @@ final class FormerViewKeysTest {
         String change =
                 switch (random.nextInt(16)) {
                     case 0 -> "DELETE FROM base " + using;
-                    case 1 -> "DELETE %s FROM base %s".formatted(random.nextBoolean() ? "x" : "g", using);
+                    case 1 ->
+                            "DELETE %s FROM base %s"
+                                    .formatted(random.nextBoolean() ? "x" : "g", using);
                     case 2 -> "DELETE m[%s] FROM base %s".formatted(g, using);
                     case 3 -> "UPDATE base USING TTL 2 SET g = " + g;
                     case 4, 5 -> "UPDATE base %s SET x = %s".formatted(using, step);
@@ -255,7 +262,8 @@ final class FormerViewKeysTest {
         }
     }
 
-    private static void assertRows(List<List<Object>> view, List<List<Object>> base, boolean isExact) {
+    private static void assertRows(
+            List<List<Object>> view, List<List<Object>> base, boolean isExact) {
         assertThat(base).isSubsetOf(view);
         if (isExact) {
             assertThat(view).hasSameSizeAs(base);
