@@ -27,7 +27,7 @@ public final class OverlapMarkers {
     private final RowView row = new RowView();
     private @Nullable ReadContext context;
 
-    /// Null if an SSTable that may have a marker is cold or corrupt.
+    /// Null if an SSTable that may have a marker is cold, corrupt or yet to be streamed.
     private @Nullable ReadView outside;
 
     /// @param inside the SSTables that are merged
@@ -71,8 +71,10 @@ public final class OverlapMarkers {
                             .filter(file -> file.file().maxTimestamp() > oldest)
                             .toList();
             view.restrictTo(others);
-            view.ignoreMissingRanges(); // healing streams whole rows
-            outside = others.stream().allMatch(MergeInputs::isReadable) ? view : null;
+            boolean isKnown =
+                    !table.isPurgingSuspended()
+                            && others.stream().allMatch(MergeInputs::isReadable);
+            outside = isKnown ? view : null;
         }
         return outside;
     }
