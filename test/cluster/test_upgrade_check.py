@@ -160,12 +160,17 @@ def check_passwords_only(cleanup: ExitStack, work: Path) -> None:
                                           HELENUS_SUPERUSER_PASSWORD=PASSWORD).ready()
     old_shell(PUBLIC, f"""
         CREATE KEYSPACE k; CREATE TABLE k.t (p int PRIMARY KEY, v text MASKED WITH DEFAULT);
-        CREATE ROLE readers; GRANT SELECT ON KEYSPACE k TO readers;
+        CREATE TABLE k.locks (p int PRIMARY KEY); CREATE TABLE k.base (p int PRIMARY KEY);
+        CREATE MATERIALIZED VIEW k.v AS SELECT p FROM k.base WHERE p IS NOT NULL PRIMARY KEY (p);
+        CREATE ROLE readers; GRANT SELECT ON k.t TO readers; GRANT SELECT ON k.base TO readers;
+        GRANT MODIFY ON k.locks TO readers; GRANT MODIFY ON k.base TO readers;
         CREATE ROLE app WITH LOGIN = true AND PASSWORD = '{PASSWORD}'
           AND ACCESS TO DATACENTERS {{'datacenter1'}};
         CREATE ROLE idle WITH LOGIN = true; GRANT readers TO app;
         SELECT * FROM system.prepared_statements""", "-u", "cassandra")
-    old_shell(PUBLIC, "USE k; INSERT INTO t (p) VALUES (1); SELECT * FROM t", "-u", "app")
+    old_shell(PUBLIC, """
+        USE k; INSERT INTO t (p) VALUES (1); SELECT * FROM t; INSERT INTO locks (p) VALUES (1) IF NOT EXISTS;
+        INSERT INTO base (p) VALUES (1); SELECT * FROM v""", "-u", "app")
     cleanup.enter_context(socket.create_connection((PUBLIC, 9042))).sendall(b"\4\0\0\0\5\0\0\0\0")  # OPTIONS
 
     login = "--host", PUBLIC, "-u", "cassandra"
@@ -175,10 +180,12 @@ def check_passwords_only(cleanup: ExitStack, work: Path) -> None:
     assert "inter_dc_stream_throughput_outbound" in in_file
     assert in_force == f"{PUBLIC}: password_policy.length_warn is 72, must be at most 71"
     assert found.pop("cleartext-logins")[0].endswith(f"from {PUBLIC}")
+    assert found.pop("view-builds")[0].startswith("cassandra: CREATE MATERIALIZED VIEW k.v")
     assert found.pop("new-passwords")[0].startswith("cassandra: CREATE ROLE app")
     expect(found, {
         "open-node": [f"{PUBLIC} requires no mutual TLS of other nodes"],
-        "missing-grants": ["app lacks MODIFY on k.t, which it uses", "idle has no permissions"],
+        "missing-grants": [*(f"app lacks {what}, which it uses" for what in (
+            "MODIFY on k.t", "MODIFY on k.v", "SELECT on k.locks")), "idle has no permissions"],
         "durable-writes": [str(file)],
         "permissions": ["app"],
         "masks": ["k.t"],

@@ -4,6 +4,7 @@ import io.helenus.cql.CqlParser;
 import io.helenus.cql.CqlSyntaxException;
 import io.helenus.cql.ast.Batch;
 import io.helenus.cql.ast.CqlStatement;
+import io.helenus.cql.ast.Modification;
 import io.helenus.cql.ast.QualifiedName;
 import io.helenus.cql.ast.Transaction;
 import io.helenus.engine.util.statements.StatementRow;
@@ -30,6 +31,16 @@ record RecordedStatement(String role, String keyspace, String text) {
         } catch (CqlSyntaxException _) {
             return List.of();
         }
+    }
+
+    /// Whether the write has an `IF`.
+    static boolean isConditional(Modification write) {
+        return switch (write) {
+            case Modification.Insert insert -> insert.ifNotExists();
+            case Modification.InsertJson insert -> insert.ifNotExists();
+            case Modification.Update update -> update.ifExists() || !update.conditions().isEmpty();
+            case Modification.Delete delete -> delete.ifExists() || !delete.conditions().isEmpty();
+        };
     }
 
     QualifiedName resolve(QualifiedName table) {

@@ -77,9 +77,10 @@ record RoleChecks(
             }
             for (CqlStatement statement : recorded.parts()) {
                 switch (statement) {
-                    case Select select -> require(held, "SELECT", recorded.resolve(select.table()));
+                    case Select select ->
+                            require(held, "SELECT", baseOf(recorded.resolve(select.table())));
                     case Modification write ->
-                            require(held, "MODIFY", recorded.resolve(write.table()));
+                            checkWrite(held, write, recorded.resolve(write.table()));
                     case Truncate(QualifiedName table) ->
                             require(held, "MODIFY", recorded.resolve(table));
                     default -> {}
@@ -88,14 +89,31 @@ record RoleChecks(
         }
     }
 
+    /// A condition reads the table, and so does the update of a view.
+    private void checkWrite(List<RoleDefinition> held, Modification write, QualifiedName name) {
+        List<Table> views =
+                catalog.tables().values().stream()
+                        .filter(each -> name.equals(each.base()))
+                        .toList();
+        require(held, "MODIFY", name);
+        views.forEach(view -> require(held, "MODIFY", view.name()));
+        if (RecordedStatement.isConditional(write) || !views.isEmpty()) {
+            require(held, "SELECT", name);
+        }
+    }
+
+    private QualifiedName baseOf(QualifiedName name) {
+        Table table = catalog.tables().get(name);
+        return table == null || table.base() == null ? name : table.base();
+    }
+
     /// @param held a role, followed by those that it inherits
     private void require(List<RoleDefinition> held, String permission, QualifiedName name) {
         Table table = catalog.tables().get(name);
         if (table == null) {
             return; // dropped, or a system table
         }
-        QualifiedName base = table.base() == null ? name : table.base();
-        Resource needed = Resource.table(table.keyspace(), base.name().text());
+        Resource needed = Resource.table(table.keyspace(), name.name().text());
         findings.addIf(
                 held.stream()
                         .flatMap(role -> role.grants().permissions().entrySet().stream())
@@ -104,6 +122,6 @@ record RoleChecks(
                                         && grant.getValue().contains(permission)),
                 Break.MISSING_GRANTS,
                 "%s lacks %s on %s, which it uses"
-                        .formatted(held.getFirst().name(), permission, base));
+                        .formatted(held.getFirst().name(), permission, name));
     }
 }

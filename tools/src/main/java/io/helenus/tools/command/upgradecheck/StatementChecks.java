@@ -106,8 +106,7 @@ record StatementChecks(ClusterFacts cluster, Catalog catalog, Findings findings)
                             recorded.label());
             case Modification.Update update -> {
                 boolean isConditional =
-                        update.ifExists()
-                                || !update.conditions().isEmpty()
+                        RecordedStatement.isConditional(update)
                                 || TRANSACTION.matcher(recorded.text()).find();
                 boolean sums =
                         update.assignments().stream()
