@@ -3,6 +3,7 @@ package io.helenus.sstable.block;
 import com.github.luben.zstd.Zstd;
 import com.github.luben.zstd.ZstdCompressCtx;
 import io.helenus.sstable.codec.DictionaryCache;
+import io.helenus.sstable.codec.ZstdCalls;
 import io.helenus.sstable.codec.ZstdDictionary;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.ArrayDeque;
@@ -207,8 +208,14 @@ public final class DictionaryEncoder implements AutoCloseable {
         to.ensure(bound);
         to.setLength(
                 to.length()
-                        + context.compressByteArray(
-                                to.array(), to.length(), bound, from, 0, length));
+                        + ZstdCalls.compress(
+                                context,
+                                options.level(),
+                                from,
+                                length,
+                                to.array(),
+                                to.length(),
+                                bound));
     }
 
     /// Idempotent.

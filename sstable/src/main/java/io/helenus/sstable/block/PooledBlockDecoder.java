@@ -3,6 +3,7 @@ package io.helenus.sstable.block;
 import com.github.luben.zstd.ZstdDecompressCtx;
 import com.github.luben.zstd.ZstdException;
 import io.helenus.sstable.codec.DictionaryContext;
+import io.helenus.sstable.codec.ZstdCalls;
 import io.helenus.sstable.codec.ZstdDictionary;
 import io.helenus.sstable.codec.ZstdLibrary;
 import io.helenus.sstable.columnar.ColumnDecoder;
@@ -60,8 +61,8 @@ public final class PooledBlockDecoder {
         PooledBlockDecoder decoder = take(home);
         try {
             if (dictionary == null) {
-                return decoder.context()
-                        .decompressByteArray(target, targetAt, rawLength, source, at, length);
+                return ZstdCalls.decompress(
+                        decoder.context(), source, at, length, target, targetAt, rawLength);
             } else if (source[at] == BlockFormat.ROW_LAYOUT) {
                 return dictionary.decompress(
                         decoder.dictionaryContext(),
@@ -162,7 +163,7 @@ public final class PooledBlockDecoder {
                     Compression.lz4Decompressor()
                             .decompress(source, at, length, text, 0, textLength);
             case BlockFormat.CODEC_ZSTD ->
-                    context().decompressByteArray(text, 0, textLength, source, at, length);
+                    ZstdCalls.decompress(context(), source, at, length, text, 0, textLength);
             default -> -1;
         };
     }

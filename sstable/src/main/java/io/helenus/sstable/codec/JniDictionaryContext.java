@@ -41,8 +41,8 @@ final class JniDictionaryContext extends DictionaryContext {
             context.loadDict(((Copy) dictionary).dictionary());
         }
         try {
-            return context.decompressByteArray(
-                    target, targetAt, capacity, source, sourceAt, length);
+            return ZstdCalls.decompress(
+                    context, source, sourceAt, length, target, targetAt, capacity);
         } catch (ZstdException _) {
             return -1;
         } finally {

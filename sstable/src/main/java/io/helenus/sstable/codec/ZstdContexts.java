@@ -25,8 +25,8 @@ public final class ZstdContexts {
         ZstdCompressCtx idle = length <= POOLED_INPUT_BYTES_MAX ? take() : null;
         ZstdCompressCtx context = idle == null ? new ZstdCompressCtx() : idle;
         try {
-            return context.setLevel(level)
-                    .compressByteArray(target, targetAt, capacity, source, 0, length);
+            return ZstdCalls.compress(
+                    context.setLevel(level), level, source, length, target, targetAt, capacity);
         } finally {
             if (length > POOLED_INPUT_BYTES_MAX || !offer(context)) {
                 context.close();

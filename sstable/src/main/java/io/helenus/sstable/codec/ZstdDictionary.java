@@ -2,6 +2,7 @@ package io.helenus.sstable.codec;
 
 import com.github.luben.zstd.Zstd;
 import com.github.luben.zstd.ZstdException;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /// The Zstandard dictionary of one SSTable, which may be empty. It stays on the heap in its stored, compressed form. The
@@ -38,9 +39,15 @@ public final class ZstdDictionary implements AutoCloseable {
 
     public static ZstdDictionary of(byte[] content, DictionaryCache cache) {
         return new ZstdDictionary(
-                content.length == 0 ? content : Zstd.compress(content, STORED_LEVEL),
-                content.length,
-                cache);
+                content.length == 0 ? content : compress(content), content.length, cache);
+    }
+
+    private static byte[] compress(byte[] content) {
+        byte[] frame = new byte[Math.toIntExact(Zstd.compressBound(content.length))];
+        int length =
+                ZstdContexts.compress(
+                        content, content.length, frame, 0, frame.length, STORED_LEVEL);
+        return Arrays.copyOf(frame, length);
     }
 
     /// A dictionary from another file, marked as [#isBorrowed].

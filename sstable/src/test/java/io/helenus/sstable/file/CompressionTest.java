@@ -107,6 +107,28 @@ class CompressionTest {
         }
     }
 
+    @Test
+    void aLargeZstandardBlockComesBackAtItsOffsetAndADamagedOneFails() {
+        Compression zstd = Compression.zstd(1);
+        byte[] raw = text(600_000);
+        try (BlockCompressor compressor = new BlockCompressor(zstd)) {
+            int size = compressor.compress(raw, raw.length);
+            byte[] stored = new byte[3 + size];
+            System.arraycopy(compressor.array(), 0, stored, 3, size);
+            byte[] back = new byte[5 + raw.length];
+
+            assertThat(
+                            BlockDecompressor.decompress(
+                                    zstd.codec(), null, stored, 3, size, back, 5, raw.length))
+                    .isEqualTo(raw.length);
+            assertThat(Arrays.copyOfRange(back, 5, back.length)).isEqualTo(raw);
+            assertThat(
+                            BlockDecompressor.decompress(
+                                    zstd.codec(), null, stored, 3, size - 1, back, 5, raw.length))
+                    .isNegative();
+        }
+    }
+
     @ParameterizedTest
     @MethodSource("codecs")
     void whatSavesTooLittleIsRefused(Compression compression) {
