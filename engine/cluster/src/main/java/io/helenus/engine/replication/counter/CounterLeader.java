@@ -13,6 +13,7 @@ import io.helenus.engine.replication.write.WriteCompletion;
 import io.helenus.engine.storage.WriteBatch;
 import io.helenus.engine.storage.mutation.MutationReader;
 import io.helenus.engine.storage.mutation.MutationReader.Operation;
+import io.helenus.engine.util.threads.StripedPool;
 import io.helenus.sstable.file.CorruptSSTableException;
 import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.file.SSTableVersionException;
@@ -20,8 +21,6 @@ import io.helenus.sstable.model.RestartException;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
 import java.util.function.IntSupplier;
@@ -99,7 +98,7 @@ public final class CounterLeader {
     private final ClientErrors failures;
     private final CounterClock clock;
     private final Executor executor;
-    private final Queue<ReadExecutor> idleReads = new ConcurrentLinkedQueue<>();
+    private final StripedPool<ReadExecutor> idleReads = new StripedPool<>();
 
     /// @param readFailed turns a failed local read into the client's error
     /// @param executor may wait for a disk

@@ -1,8 +1,11 @@
 package io.helenus.engine.replication.paxos;
 
 import io.helenus.engine.util.clock.WallClock;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 
-/// Generates the ballots of one node: unique, and no earlier than its clock. Any thread.
+/// Generates the ballots of one node: unique, and no earlier than its clock. Any thread; lock-free.
 ///
 /// Ballots near the present increase across all partitions, which saves a rejected round when clocks differ a little. A
 /// ballot in the future is followed only within its own partition, because ballots become write timestamps.
@@ -12,16 +15,15 @@ public final class Ballots {
 
     private final WallClock wallMicros;
     private final long run;
-    private long owners; // the latest one used; guarded by this, as the rest
-    private long owner; // of the increasing sequence
-    private long last;
+    private final AtomicLong owners; // the latest one used
+    private final AtomicReference<Ballot> last; // of the increasing sequence
 
     /// @param random a number that no other node uses, and that this one did not use before a restart
     public Ballots(WallClock wallMicros, long random) {
         this.wallMicros = wallMicros;
         run = random;
-        owners = random >>> 2;
-        owner = withVariant(owners);
+        owners = new AtomicLong(random >>> 2);
+        last = new AtomicReference<>(new Ballot(0, withVariant(owners.get())));
     }
 
     /// The number that tells this run of the node from all others.
@@ -34,18 +36,23 @@ public final class Ballots {
     }
 
     /// Outside the increasing sequence a time may repeat, so such a ballot gets a new owner.
-    synchronized Ballot after(Ballot seen) {
-        long now = wallMicros.getAsLong();
-        long least = (Math.max(now, seen.micros() + 1) + 1) & -2; // even; see Ballot.successor
-
-        if (least - now > LEAD_MICROS_MAX) {
-            return new Ballot(least, withVariant(++owners));
+    Ballot after(Ballot seen) {
+        while (true) {
+            // Read before the clock, which otherwise could seem to be set back.
+            Ballot before = Objects.requireNonNull(last.get());
+            long now = wallMicros.getAsLong();
+            long least = (Math.max(now, seen.micros() + 1) + 1) & -2; // even; see Ballot.successor
+            if (least - now > LEAD_MICROS_MAX) {
+                return new Ballot(least, withVariant(owners.incrementAndGet()));
+            }
+            boolean isSetBack = before.micros() - now > 2 * LEAD_MICROS_MAX;
+            Ballot next =
+                    isSetBack
+                            ? new Ballot(least, withVariant(owners.incrementAndGet()))
+                            : new Ballot(Math.max(before.micros() + 2, least), before.owner());
+            if (last.compareAndSet(before, next)) {
+                return next;
+            }
         }
-        if (last - now > 2 * LEAD_MICROS_MAX) { // the clock was set back
-            last = 0;
-            owner = withVariant(++owners);
-        }
-        last = Math.max(last + 2, least);
-        return new Ballot(last, owner);
     }
 }

@@ -21,6 +21,7 @@ import io.helenus.engine.storage.lookup.Lookup;
 import io.helenus.engine.storage.mutation.WriteCallback;
 import io.helenus.engine.storage.write.Durability;
 import io.helenus.engine.util.background.Backoff;
+import io.helenus.engine.util.threads.StripedPool;
 import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RestartException;
@@ -28,10 +29,8 @@ import io.helenus.sstable.model.RowKeys;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Queue;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -85,7 +84,7 @@ public final class PaxosAcceptor {
     private final RegisterWatchList watchList;
     private final StandingPromises standing;
     private final LongSupplier streamVersion;
-    private final Queue<Buffers> idle = new ConcurrentLinkedQueue<>();
+    private final StripedPool<Buffers> idle = new StripedPool<>();
     private final Set<PaxosKey> suspended = new ConcurrentSkipListSet<>();
 
     /// @param ranges reads the rows that are wanted with a promise

@@ -4,9 +4,11 @@ import io.helenus.engine.cluster.placement.ReplicatedTable;
 import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.replication.read.PartitionBuffer;
 import io.helenus.engine.util.clock.MonotonicClock;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /// The ballots that acceptors have promised this node along with its last proposal, with the rows that it knows. An attempt
@@ -56,37 +58,38 @@ public final class StandingPromises {
     }
 
     private final MonotonicClock nanoTime;
-    private final Map<PaxosKey, Entry> entries =
-            new LinkedHashMap<>(); // guarded by this; oldest first
-    private long bytes; // likewise
+    private final Map<PaxosKey, Entry> entries = new ConcurrentHashMap<>();
+    private final AtomicLong bytes = new AtomicLong();
 
     public StandingPromises(MonotonicClock nanoTime) {
         this.nanoTime = nanoTime;
     }
 
     /// Whether an entry with these rows should be kept. Attempts that ask at the same time can each exceed the limit once.
-    public synchronized boolean admits(PartitionBuffer rows, long readNanos) {
-        return bytes < BYTES_MAX
+    public boolean admits(PartitionBuffer rows, long readNanos) {
+        return bytes.get() < BYTES_MAX
                 && rows.bytes() <= ROW_BYTES_MAX
                 && nanoTime.getAsLong() - readNanos < ROWS_NANOS_MAX;
     }
 
-    public synchronized void put(PaxosKey key, Entry entry) {
+    public void put(PaxosKey key, Entry entry) {
+        bytes.addAndGet(entry.bytes());
         Entry old = entries.put(key, entry);
         assert old == null : "Two attempts of this node have run at once on " + key;
-        bytes += entry.bytes();
     }
 
-    public synchronized @Nullable Entry take(PaxosKey key) {
+    public @Nullable Entry take(PaxosKey key) {
         Entry entry = entries.remove(key);
-        bytes -= entry == null ? 0 : entry.bytes();
+        if (entry != null) {
+            bytes.addAndGet(-entry.bytes());
+        }
         return entry;
     }
 
     /// The time of the ballot that this node has and has not used so far; 0 without one.
     ///
     /// @param committed by this node's acceptor, which has to have the commit before that ballot
-    synchronized long unusedMicros(PaxosKey key, Ballot committed) {
+    long unusedMicros(PaxosKey key, Ballot committed) {
         Entry entry = entries.get(key);
         return entry == null || committed.micros() < entry.ballot().register().version()
                 ? 0
@@ -106,11 +109,15 @@ public final class StandingPromises {
                                 RegisterRequest.NO_PRIORITY));
     }
 
-    private synchronized Map<PaxosKey, Entry> takeIdle() {
+    private Map<PaxosKey, Entry> takeIdle() {
         long now = nanoTime.getAsLong();
-        Map<PaxosKey, Entry> idle = new LinkedHashMap<>(entries);
-        idle.values().removeIf(entry -> now - entry.usedNanos() < IDLE_NANOS);
-        idle.keySet().forEach(this::take);
+        Map<PaxosKey, Entry> idle = new TreeMap<>();
+        entries.forEach((key, entry) -> {
+            if (now - entry.usedNanos() >= IDLE_NANOS && entries.remove(key, entry)) {
+                bytes.addAndGet(-entry.bytes());
+                idle.put(key, entry);
+            }
+        });
         return idle;
     }
 }

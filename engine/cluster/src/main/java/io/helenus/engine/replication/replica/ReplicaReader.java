@@ -18,7 +18,7 @@ import io.helenus.engine.storage.coverage.Purpose;
 import io.helenus.engine.storage.tombstone.TombstoneRules;
 import io.helenus.engine.util.metrics.Counts;
 import io.helenus.engine.util.metrics.Measure;
-import io.helenus.engine.util.threads.ThreadStripes;
+import io.helenus.engine.util.threads.StripedPool;
 import io.helenus.engine.util.tracing.Trace;
 import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.model.ByteWriter;
@@ -30,15 +30,11 @@ import io.helenus.sstable.model.RowKeys;
 import io.helenus.sstable.selection.UnknownLivenessException;
 import java.util.HashSet;
 import java.util.Objects;
-import java.util.Queue;
 import java.util.Set;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.UnaryOperator;
-import org.jspecify.annotations.Nullable;
 
 /// Serves read requests from this node's storage. Any thread.
 public final class ReplicaReader {
@@ -88,11 +84,7 @@ public final class ReplicaReader {
     private final StorageEngine storage;
     private final Executor readers;
     private final RecoveryGate gate;
-    private final Queue<Buffers> idle = new ConcurrentLinkedQueue<>();
-
-    /// Idle buffers for reads from memory, so that event loops do not share the queue.
-    private final AtomicReferenceArray<@Nullable Buffers> idleByStripe =
-            new AtomicReferenceArray<>(ThreadStripes.ARRAY_LENGTH);
+    private final StripedPool<Buffers> idle = new StripedPool<>();
 
     /// @param readers run the reads that need the disk
     public ReplicaReader(StorageEngine storage, Executor readers, RecoveryGate gate) {
@@ -182,7 +174,7 @@ public final class ReplicaReader {
         ResponseProjection projection = draft.projection;
         ByteWriter out = draft.out;
         TableStore table = storage.lookup(request.table()).orElseThrow();
-        Buffers buffers = takeBuffers(mayBlock);
+        Buffers buffers = takeBuffers();
         Set<Long> generations = request.profiled() ? new HashSet<>() : null;
         buffers.context.collectGenerations(generations);
         TombstoneGaps gaps = request.gaps();
@@ -247,9 +239,7 @@ public final class ReplicaReader {
             if (work != null) {
                 work = WorkCounts.soFar(buffers.context.work()).minus(work);
             }
-            if (mayBlock || !idleByStripe.compareAndSet(ThreadStripes.cell(), null, buffers)) {
-                idle.add(buffers);
-            }
+            idle.add(buffers);
         }
         if (generations != null) {
             SSTableTrailer.append(generations, Objects.requireNonNull(work), out);
@@ -280,9 +270,8 @@ public final class ReplicaReader {
         }
     }
 
-    private Buffers takeBuffers(boolean mayBlock) {
-        Buffers own = mayBlock ? null : idleByStripe.getAndSet(ThreadStripes.cell(), null);
-        Buffers known = own == null ? idle.poll() : own;
+    private Buffers takeBuffers() {
+        Buffers known = idle.poll();
         return known == null ? new Buffers(storage) : known;
     }
 

@@ -18,8 +18,8 @@ import io.helenus.engine.replication.request.WriteType;
 import io.helenus.engine.replication.transaction.Holder.TableHome;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.lookup.Lookup;
+import io.helenus.engine.util.threads.StripedPool;
 import java.util.Map;
-import java.util.Queue;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +34,7 @@ record TransactionServices(
         PaxosRequests paxos,
         RegisterSessions sessions,
         TransactionStatistics statistics,
-        Queue<ReadExecutor> idleReaders,
+        StripedPool<ReadExecutor> idleReaders,
         long run,
         HotPartitions hot,
         StandingPromises standing,

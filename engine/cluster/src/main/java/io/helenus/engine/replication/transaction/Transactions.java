@@ -17,11 +17,11 @@ import io.helenus.engine.replication.request.CoordinatorEnvironment;
 import io.helenus.engine.replication.request.RequestDeadline;
 import io.helenus.engine.replication.transaction.TransactionStatistics.Event;
 import io.helenus.engine.storage.StorageEngine;
+import io.helenus.engine.util.threads.StripedPool;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
@@ -69,7 +69,7 @@ public final class Transactions implements AutoCloseable {
                                 PartitionStateCodec::isDecodable,
                                 PartitionState::hasDiverged),
                         new TransactionStatistics(),
-                        new ConcurrentLinkedQueue<>(),
+                        new StripedPool<>(),
                         run,
                         new HotPartitions(environment.timing(), run),
                         paxos.server().standing(),

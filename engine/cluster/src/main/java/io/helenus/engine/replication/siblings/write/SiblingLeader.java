@@ -21,6 +21,7 @@ import io.helenus.engine.storage.WriteBatch;
 import io.helenus.engine.storage.mutation.WriteCallback;
 import io.helenus.engine.storage.write.StorageFullException;
 import io.helenus.engine.storage.write.WritesRefusedException;
+import io.helenus.engine.util.threads.StripedPool;
 import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.model.RestartException;
 import io.helenus.sstable.model.RowCursor;
@@ -32,8 +33,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.ObjIntConsumer;
@@ -58,7 +57,7 @@ final class SiblingLeader {
     private final Executor executor;
     private final PartitionLocks locks;
     private final GroupCommit<Request> groups;
-    private final Queue<ReadContext> idleReads = new ConcurrentLinkedQueue<>();
+    private final StripedPool<ReadContext> idleReads = new StripedPool<>();
 
     SiblingLeader(
             StorageEngine storage,

@@ -23,6 +23,7 @@ import io.helenus.engine.storage.lookup.Lookup;
 import io.helenus.engine.storage.mutation.WriteCallback;
 import io.helenus.engine.storage.write.Durability;
 import io.helenus.engine.util.clock.WallClock;
+import io.helenus.engine.util.threads.StripedPool;
 import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RestartException;
@@ -32,12 +33,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Queue;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -62,7 +61,7 @@ public final class BaseTableWriter implements ViewMaintenance {
     private final PartitionLocks memory;
     private final Executor executor;
     private final WallClock wallMicros;
-    private final Queue<ReadContext> idle = new ConcurrentLinkedQueue<>();
+    private final StripedPool<ReadContext> idle = new StripedPool<>();
     private LargeBaseWrite.Place place; // set before the first write
 
     /// [#passTo] has to be called before the first write.
