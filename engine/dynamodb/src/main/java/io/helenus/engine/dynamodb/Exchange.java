@@ -15,6 +15,8 @@ import io.helenus.engine.error.CqlException;
 import io.helenus.engine.error.ErrorCode;
 import io.helenus.engine.query.RequestAttempt;
 import io.helenus.engine.query.RequestHandle;
+import io.helenus.engine.util.budget.Admission;
+import io.helenus.engine.util.budget.AdmissionQueue;
 import io.helenus.engine.util.budget.RequestAccount;
 import io.helenus.engine.util.statements.StatementRecorder;
 import io.helenus.sstable.model.ByteWriter;
@@ -28,14 +30,17 @@ import io.netty.handler.codec.http.HttpUtil;
 import io.netty.util.AsciiString;
 import io.netty.util.NetUtil;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// One HTTP request, from its headers until its response is sent. It belongs to its event loop, except while a virtual
 /// thread executes it.
-final class Exchange extends RequestHandle implements Operation.EventLoop {
+final class Exchange extends RequestHandle
+        implements Operation.EventLoop, AdmissionQueue.Applicant {
     private static final AsciiString TARGET = AsciiString.cached("x-amz-target");
     private static final AsciiString INVOCATION_ID = AsciiString.cached("amz-sdk-invocation-id");
     private static final AsciiString SDK_REQUEST = AsciiString.cached("amz-sdk-request");
@@ -56,6 +61,7 @@ final class Exchange extends RequestHandle implements Operation.EventLoop {
     private volatile @Nullable Caller caller;
     private long begunNanos;
     private @Nullable RequestAccount account;
+    private @Nullable Admission admission;
 
     /// @param responder called once after [#start], on the event loop
     Exchange(
@@ -222,10 +228,47 @@ final class Exchange extends RequestHandle implements Operation.EventLoop {
     private void startOnThread() {
         try {
             reserve();
-            api.backend().threads().execute(this::run);
+            // After an attempt on the loop, which has named it, a cheap request needs no admission.
+            if (target == null || label() != null && !attempt.isCostly()) {
+                api.backend().threads().execute(this::run);
+            } else {
+                awaitAdmission(target.name());
+            }
         } catch (RuntimeException e) {
             respond(api.error(e));
         }
+    }
+
+    private void awaitAdmission(String operation) {
+        AdmissionQueue queue = api.backend().budget().admissions();
+        // Only while requests wait can a cheap one get behind costly ones of the same operation.
+        if (queue.waiting() > 0 && !isGzip && body.length() <= RequestBody.SMALL_BYTES) {
+            queue.submit(caller().role(), AdmissionKey.of(operation, body.bytes()), this, false);
+        } else { // the address stands for the role, which is not authenticated yet
+            queue.submit(null, List.of(client().getAddress(), operation), this, false);
+        }
+    }
+
+    @Override
+    public void start(Admission granted) {
+        admission = granted;
+        try {
+            api.backend().threads().execute(this::run);
+        } catch (RuntimeException e) {
+            execute(() -> respond(api.error(e)));
+        }
+    }
+
+    @Override
+    public void reject(CqlException error) {
+        respond(api.error(error));
+    }
+
+    @Override
+    public void schedule(long delayNanos, Runnable action) {
+        var _ =
+                channel.eventLoop()
+                        .schedule(Callbacks.logged(action), delayNanos, TimeUnit.NANOSECONDS);
     }
 
     private void run() {
@@ -246,11 +289,13 @@ final class Exchange extends RequestHandle implements Operation.EventLoop {
         Object owner = Objects.requireNonNullElse(caller().role(), channel);
         account = new RequestAccount(api.backend().budget(), owner, this::requireWanted);
         account.cancelWith(this);
+        account.reportTo(admission);
         account.limitWaitsWith(server.awaitedBytes);
         return account;
     }
 
-    private void requireWanted() {
+    @Override
+    public void requireWanted() {
         requireNotCancelled();
         if (!channel.isActive()) {
             throw new CqlException(ErrorCode.OVERLOADED, "The client has disconnected");
@@ -314,6 +359,9 @@ final class Exchange extends RequestHandle implements Operation.EventLoop {
     }
 
     private void respond(Response response) {
+        if (admission != null) {
+            admission.close();
+        }
         if (isRunning) {
             isRunning = false;
             server.release();

@@ -27,6 +27,7 @@ public sealed class RequestAttempt permits Request {
 
     private boolean mayBlock = true;
     private boolean isRepeated;
+    private boolean isCostly;
 
     /// @param mayBlock false on an event loop
     public final void begin(boolean mayBlock) {
@@ -42,6 +43,12 @@ public sealed class RequestAttempt permits Request {
         return isRepeated;
     }
 
+    /// Whether it has left its event loop for more than a disk read or a conflict, and so needs an
+    /// [io.helenus.engine.util.budget.Admission].
+    public final boolean isCostly() {
+        return isCostly;
+    }
+
     /// Whether the caller has to charge the per-partition rate limits; true once for each request.
     public final boolean claimPartitionAdmission() {
         boolean isFirst = !isPartitionAdmitted;
@@ -54,6 +61,7 @@ public sealed class RequestAttempt permits Request {
         if (budget != null) {
             budget.countRestart(reason);
         }
+        isCostly |= reason != Reason.DISK && reason != Reason.STATE;
         startOver();
         return Outcome.NEEDS_IO;
     }
@@ -76,6 +84,7 @@ public sealed class RequestAttempt permits Request {
         isPartitionAdmitted = false;
         mayBlock = true;
         isRepeated = false;
+        isCostly = false;
     }
 
     final void copyAttemptTo(RequestAttempt copy) {
@@ -84,5 +93,6 @@ public sealed class RequestAttempt permits Request {
         copy.isAdmitted = isAdmitted;
         copy.isPartitionAdmitted = isPartitionAdmitted;
         copy.isRepeated = isRepeated;
+        copy.isCostly = isCostly;
     }
 }

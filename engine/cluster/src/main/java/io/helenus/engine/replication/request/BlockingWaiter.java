@@ -66,7 +66,7 @@ public final class BlockingWaiter implements ResponseWaiter {
     }
 
     private void park(BooleanSupplier done) {
-        try (var _ = Charge.waitFor(Delay.REPLICA)) {
+        try (var _ = Charge.waitForRemote(Delay.REPLICA)) {
             while (!done.getAsBoolean()) {
                 LockSupport.park(this);
             }

@@ -35,6 +35,21 @@ public final class Charge {
         return timer == null ? WaitTimer.Wait.UNTIMED : timer.begin(delay);
     }
 
+    /// Like [#waitFor], for a wait for other machines. Another request may be admitted to the processor meanwhile.
+    public static WaitTimer.Wait waitForRemote(Delay delay) {
+        WaitTimer.Wait timed = waitFor(delay);
+        Admission admission =
+                CURRENT.get() instanceof RequestAccount account ? account.admission() : null;
+        if (admission == null) {
+            return timed;
+        }
+        admission.pause();
+        return () -> {
+            admission.resume();
+            timed.close();
+        };
+    }
+
     /// For long reads that charge no work.
     ///
     /// @throws CqlException if the read on this thread has been cancelled

@@ -32,10 +32,12 @@ public final class RequestAccount implements Account, Cancellable, AutoCloseable
     private final AtomicInteger holders = new AtomicInteger(1);
 
     private @Nullable WaitTimer waits;
+    private @Nullable Admission admission;
     private @Nullable Cancellable request;
     private @Nullable RequestAccount whole;
     private @Nullable ByteBudget awaitedBytes;
     private volatile boolean isGrowing;
+    private int parts; // that run now; guarded by this
     private long bytes;
     private long granted = FREE_BYTES;
     private long workLeft = SLICE_WORK;
@@ -56,6 +58,23 @@ public final class RequestAccount implements Account, Cancellable, AutoCloseable
     /// Before the account is used.
     public void timeWaitsWith(WaitTimer timer) {
         waits = timer;
+    }
+
+    /// Reports the request's memory and its waits for other machines. Before the account is used.
+    public void reportTo(@Nullable Admission granted) {
+        admission = granted;
+        reportPeak();
+    }
+
+    /// Each part has a thread and a free allowance of its own.
+    private void reportPeak() {
+        if (admission != null) {
+            admission.peakBytes = Math.max(admission.peakBytes, granted + parts * FREE_BYTES);
+        }
+    }
+
+    @Nullable Admission admission() {
+        return admission;
     }
 
     /// Before the account is used.
@@ -95,12 +114,17 @@ public final class RequestAccount implements Account, Cancellable, AutoCloseable
         part.request = request;
         part.awaitedBytes = awaitedBytes;
         long kept = 0;
+        synchronized (this) {
+            parts++;
+            reportPeak();
+        }
         try {
             T result = part.run(work);
             kept = retained.applyAsLong(result);
             return result;
         } finally {
             synchronized (this) {
+                parts--;
                 refund(part.granted - FREE_BYTES - kept);
             }
         }
@@ -175,6 +199,7 @@ public final class RequestAccount implements Account, Cancellable, AutoCloseable
                                     needed, what, budget.bytesMax(), RequestBudget.BUDGET_SETTING));
         }
         granted = wanted;
+        reportPeak();
     }
 
     private boolean acquire(long more, String what) {

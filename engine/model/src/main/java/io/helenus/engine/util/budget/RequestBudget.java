@@ -47,6 +47,7 @@ public final class RequestBudget {
     private final long requestBytesMax;
     private final long waitNanosMax;
     private final MonotonicClock nanoTime;
+    private final AdmissionQueue admissions;
     private final AtomicInteger longRunning = new AtomicInteger();
     private final LongAdder[] restarts =
             Stream.of(Reason.values()).map(_ -> new LongAdder()).toArray(LongAdder[]::new);
@@ -73,6 +74,12 @@ public final class RequestBudget {
         this.requestBytesMax = requestBytesMax;
         waitNanosMax = waitMax.toNanos();
         this.nanoTime = nanoTime;
+        admissions = new AdmissionQueue(bytesMax - requestBytesMax, nanoTime);
+    }
+
+    /// Keeps the client ports from starting more requests than this budget can finish.
+    public AdmissionQueue admissions() {
+        return admissions;
     }
 
     /// Counts a request that leaves the allowance of its event loop for this budget, or runs again within it.

@@ -20,6 +20,32 @@
 /// The account of a CQL request also has a [WaitTimer] for the slow query log. Code that blocks a request does so within
 /// [Charge#waitFor].
 ///
+/// # Admission
+///
+/// Thousands of requests that each hold a part of what they need finish late or never. The CQL and DynamoDB ports therefore
+/// ask the budget's [AdmissionQueue] before they give a *costly* request a thread: one that has left its event loop for more
+/// than a disk read or a conflict, or has no attempt there. A waiting request has no thread and no account. Requests that
+/// finish on their loop never meet the queue.
+///
+/// Each role and statement has a [RequestFlow] with a queue of its own, so cheap statements do not wait behind costly ones.
+/// A flow admits its next request if it has both:
+///
+/// - **A processor.** Fewer than four of its requests per processor (at least 16, and `concurrent_reads`) compute or read
+///   the disks. One that waits for replicas or cold storage ([Charge#waitForRemote]) does not count, so latency costs no
+///   throughput.
+/// - **Memory.** The flow estimates a request's peak from those that have ended. The estimates of all admitted requests fit
+///   half of the pool, or those of this flow fit an equal share of that half. One request per processor needs no memory.
+///
+/// | after 1 s in the queue, and the flow has | the request |
+/// |---|---|
+/// | at most eight times its limit of computing requests | starts, because a few long requests should share the processors |
+/// | more, for less than 5 s | waits on: this is a burst |
+/// | more, for longer | fails with `Overloaded` |
+///
+/// It fails only after that second, because clients that retry at once would otherwise keep the node busy with rejections.
+/// A request that has to wait for its client or for result memory gives up its [Admission], and returns to the head of the queue.
+/// The embedded API and the console run requests on threads that their callers limit, and need no admission.
+///
 /// # Limits and special cases
 ///
 /// An attempt on an event loop computes for about 2 ms, and connections take turns of about 4 ms. It never waits for

@@ -19,6 +19,11 @@ public class StatementExecution {
         label = statement;
     }
 
+    /// Null until the statement has been named.
+    public final @Nullable StatementLabel label() {
+        return label;
+    }
+
     public final void addRows(long read, long tombstones, long returned) {
         rowsRead += read;
         tombstonesRead += tombstones;

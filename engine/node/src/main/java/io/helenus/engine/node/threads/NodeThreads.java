@@ -51,6 +51,7 @@ public final class NodeThreads implements AutoCloseable {
         upkeep = unbounded(1, "helenus-upkeep");
         queuedWrites =
                 new Pool(QUEUED_WRITE_THREADS, new LinkedBlockingQueue<>(), "helenus-writer", true);
+        budget.admissions().allowDiskReads(readerThreads);
         requests = new RequestThreads(readers, budget);
         ticks = new ReportingScheduler(latencySensitive("helenus-tick"));
     }

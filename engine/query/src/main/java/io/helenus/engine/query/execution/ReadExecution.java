@@ -294,7 +294,7 @@ public final class ReadExecution {
             Request request,
             RowAccess rows,
             long begunMicros) {
-        if (!read.plan().isPlainRead()) {
+        if (!read.plan().simpleRow()) {
             read.plan()
                     .history()
                     .recordCompleted(worker.select.rowsScanned(), worker.select.bytesScanned());
@@ -362,7 +362,7 @@ public final class ReadExecution {
 
     private static Outcome leaveLoop(
             Worker worker, SelectPlan plan, Request request, Reason reason) {
-        if (!plan.isPlainRead()) {
+        if (!plan.simpleRow()) {
             plan.history().recordLeftLoop();
         }
         AsyncRead asked = request.asked;

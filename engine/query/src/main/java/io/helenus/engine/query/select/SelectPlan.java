@@ -104,7 +104,9 @@ public record SelectPlan(
 
     /// Whether an event loop should try a request.
     public boolean startsOnLoop(Request request) {
-        return isPlainRead() || isLikelySmall(request) && !history.hasLeftLoopLately();
+        return isPlainRead()
+                ? !history.isAlwaysLarge()
+                : isLikelySmall(request) && !history.hasLeftLoopLately();
     }
 
     /// Later pages and token ranges are usually parts of a full scan, however small each is.

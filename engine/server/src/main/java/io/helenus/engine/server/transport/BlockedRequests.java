@@ -8,15 +8,13 @@ final class BlockedRequests {
     private static final int PARKED_AT_A_TIME = 8;
 
     private final Connection connection;
-    private final LoopState loop;
     private final List<DeferredRequest> parked = new ArrayList<>(0);
 
     /// Requests whose turn came while the client was not reading.
     private final List<QueuedRequest> held = new ArrayList<>(0);
 
-    BlockedRequests(Connection connection, LoopState loop) {
+    BlockedRequests(Connection connection) {
         this.connection = connection;
-        this.loop = loop;
     }
 
     /// The client was found not to read before this request ran: it runs when the client does.
@@ -24,7 +22,7 @@ final class BlockedRequests {
         if (!connection.isOpen()) {
             ticket.drop();
         } else if (connection.takesResults()) {
-            loop.submit(ticket);
+            ticket.submit();
         } else {
             parked.add(ticket);
         }
@@ -49,7 +47,7 @@ final class BlockedRequests {
         List<DeferredRequest> first = parked.subList(0, Math.min(parked.size(), PARKED_AT_A_TIME));
         List<DeferredRequest> again = List.copyOf(first);
         first.clear();
-        again.forEach(loop::submit);
+        again.forEach(DeferredRequest::submit);
     }
 
     void drop() {

@@ -98,7 +98,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         inbound = new Inbound(this, loop);
         handshake = new ClientHandshake(this, loop);
         timeouts = new ConnectionTimeouts(this, loop);
-        blocked = new BlockedRequests(this, loop);
+        blocked = new BlockedRequests(this);
         events = new EventSubscription(this, loop);
     }
 

@@ -19,6 +19,7 @@ import io.helenus.engine.util.budget.WaitTimer;
 import io.helenus.engine.util.metrics.Delay;
 import io.helenus.engine.util.metrics.RedactedException;
 import io.helenus.engine.util.metrics.TimeSpent;
+import io.helenus.engine.util.statements.StatementLabel;
 import io.helenus.engine.util.threads.MeasuredTask;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RestartException;
@@ -75,6 +76,7 @@ final class DeferredRequest extends MeteredRequest
     private int progressBytes; // see ResultMemory.keepProgress
     private boolean fillsPage; // this attempt builds a first page that waits for memory
     private @Nullable ResultWait resultWait;
+    private @Nullable AdmissionWait admission; // if it is costly
     private byte[] body = NOTHING;
     private int bodyLength;
     private List<String> warnings = List.of();
@@ -151,6 +153,32 @@ final class DeferredRequest extends MeteredRequest
         abandoned = true;
     }
 
+    /// Runs the request on a reader thread; a costly one when it is admitted. On the loop.
+    void submit() {
+        Request theirs = Preconditions.present(request, "no work");
+        if (admission == null && (theirs.isCostly() || isLongAndUnbound())) {
+            StatementLabel statement = label();
+            String key = statement == null ? "" : statement.text();
+            admission = new AdmissionWait(loop, this, theirs, key);
+        }
+        if (admission == null) {
+            loop.submit(this);
+        } else {
+            admission.begin();
+        }
+    }
+
+    /// Long texts have no attempt on the loop.
+    private boolean isLongAndUnbound() {
+        return bytes > LoopLimits.TEXT_CHARS && label() == null;
+    }
+
+    private void endAdmission() {
+        if (admission != null) {
+            admission.end();
+        }
+    }
+
     /// On a reader thread.
     @Override
     public void run() {
@@ -173,9 +201,11 @@ final class DeferredRequest extends MeteredRequest
             return;
         }
         waits().switchTo(Delay.BACKPRESSURE); // unless it passes the next two checks
-        if (!client.takesResults()) { // results would pile up: wait until the client reads
+        // An admitted request does not lose its turn to results that the loop is about to send.
+        boolean isRead = admission == null ? client.takesResults() : client.channel().isWritable();
+        if (!isRead) { // results would pile up: wait until the client reads
             giveBackTaken();
-            leaveSharedRead(null);
+            stepAside();
             post(() -> client.blocked.park(this));
             return;
         }
@@ -184,7 +214,7 @@ final class DeferredRequest extends MeteredRequest
             if (client.throwsOnOverload()) {
                 failed(Dispatcher.overloaded());
             } else {
-                leaveSharedRead(null);
+                stepAside();
                 results.await(this);
             }
             return;
@@ -198,12 +228,17 @@ final class DeferredRequest extends MeteredRequest
         account = charged;
         waits().switchTo(null);
         charged.timeWaitsWith(waits());
+        if (admission != null) {
+            admission.reportFrom(charged);
+        }
         try {
             Outcome outcome = charged.run(() -> mine.run(theirs, out, true, this));
             if (outcome == Outcome.DONE) {
                 finish(out.array(), out.length(), theirs.warnings(), null);
             } else if (outcome == Outcome.NEEDS_IO) {
                 throw new IllegalStateException("NEEDS_IO where I/O is allowed");
+            } else if (admission != null) {
+                admission.pause();
             }
         } catch (NoRoomException e) {
             waits().switchTo(Delay.BACKPRESSURE);
@@ -212,7 +247,7 @@ final class DeferredRequest extends MeteredRequest
             loop.shared.bodies.keep(out);
             readerBody = new ByteWriter(); // a waiting request holds no pooled array
             var _ = theirs.restart(Reason.MEMORY);
-            leaveSharedRead(null);
+            stepAside();
             post(resultWait()::begin);
         } catch (CqlException e) {
             finish(out.array(), 0, theirs.warnings(), e);
@@ -258,6 +293,12 @@ final class DeferredRequest extends MeteredRequest
 
     void schedule(long delayNanos, Runnable action) {
         var _ = loop.eventLoop.schedule(Callbacks.logged(action), delayNanos, TimeUnit.NANOSECONDS);
+    }
+
+    /// Holds up no other request while this one waits for its client or for result memory.
+    private void stepAside() {
+        leaveSharedRead(null);
+        endAdmission();
     }
 
     /// Other clients' reads must not wait for this client, nor for a request that has ended.
@@ -316,7 +357,7 @@ final class DeferredRequest extends MeteredRequest
     private void runOnReader(Request again) {
         progressBytes = loop.shared.results.keepProgress(again);
         waits().switchTo(Delay.QUEUE);
-        loop.submit(this);
+        submit();
     }
 
     /// Counts the response. On the loop.
@@ -410,7 +451,7 @@ final class DeferredRequest extends MeteredRequest
     void again() {
         post(() -> {
             if (connection().isOpen()) {
-                loop.submit(this);
+                submit();
             } else {
                 drop();
             }
@@ -471,6 +512,7 @@ final class DeferredRequest extends MeteredRequest
             return false; // a second outcome is the caller's bug; the first one stands
         }
         closeAccount();
+        endAdmission();
         loop.shared.results.releaseProgress(progressBytes);
         leaveSharedRead(failure);
         body = bytes;

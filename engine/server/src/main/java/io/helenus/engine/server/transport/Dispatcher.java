@@ -423,7 +423,7 @@ final class Dispatcher {
             request.asked = null;
             ticket.awaitAnswers(asked);
         } else if (!ticket.awaitSharedRead()) {
-            loop.submit(ticket);
+            ticket.submit();
         }
     }
 

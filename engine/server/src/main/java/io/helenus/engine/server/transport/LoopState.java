@@ -23,8 +23,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 
-/// The objects that one event loop reuses for all messages. Confined to that loop, except for [#publish] and the
-/// counters.
+/// The objects that one event loop reuses for all messages. Confined to that loop, except for [#publish],
+/// [#tryExecute] and the counters.
 final class LoopState {
     /// Scratch arrays that grew beyond this are not kept.
     static final int KEPT_BYTES_MAX = 1 << 20;
@@ -216,7 +216,8 @@ final class LoopState {
         scheduleRetry();
     }
 
-    private boolean tryExecute(DeferredRequest deferred) {
+    /// Any thread.
+    boolean tryExecute(DeferredRequest deferred) {
         try {
             shared.readers.execute(deferred);
             return true;

@@ -6,6 +6,7 @@
 /// [io.helenus.engine.server.transport.EventSink]. Each connection is confined to one event loop. A request runs to
 /// completion on that loop, on bytes decoded in place. If it needs I/O, it runs again on the reader pool with its
 /// own copy of the bytes ([io.helenus.engine.server.transport.DeferredRequest]), and the response is posted back to the loop.
+/// A costly request is first admitted ([io.helenus.engine.server.transport.AdmissionWait]).
 /// Event loops never block. While service levels compete, a request first waits for its level's turn
 /// ([io.helenus.engine.server.transport.QueuedRequest]).
 ///

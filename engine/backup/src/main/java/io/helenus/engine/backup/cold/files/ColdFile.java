@@ -60,7 +60,7 @@ final class ColdFile implements ReadOnlyFile {
     private int readChunk(ByteBuffer target, long offset) {
         int chunk = stub.chunkAt(offset);
         byte[] content;
-        try (var _ = Charge.waitFor(Delay.DISK)) {
+        try (var _ = Charge.waitForRemote(Delay.DISK)) {
             boolean isNext = chunk == lastChunk + 1;
             int inOrder = countInOrder(chunk);
             if (isNext

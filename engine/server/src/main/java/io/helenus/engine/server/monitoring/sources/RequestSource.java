@@ -87,6 +87,14 @@ public final class RequestSource implements MetricSource {
                             "reason")
                     .add(budget.restarts(reason), Labels.of(reason));
         }
+        out.gauge(
+                        "helenus_request_admissions_waiting",
+                        "Costly client requests that wait for the processors or the memory to run.")
+                .add(budget.admissions().waiting());
+        out.counter(
+                        "helenus_request_admissions_rejected_total",
+                        "Costly client requests that failed as overloaded before they ran.")
+                .add(budget.admissions().rejected());
     }
 
     private void add(TableName name, RequestCounts.Increase increase) {
