@@ -2,7 +2,7 @@
 """Streams between releases, in both directions. Three nodes of the previous release keep two replicas of an
 indexed table. A node of this checkout joins, another replaces a dead one, and the first leaves again. After
 each step, every replica must return its rows, also by the index. The bulk tools of both releases load
-into the mixed cluster."""
+into the mixed cluster. Last, a join that the previous release has started finishes after the upgrade."""
 
 import argparse
 import random
@@ -28,7 +28,7 @@ def value(key: int) -> bytes:
 
 class Scenario:
     def __init__(self, work: Path, cleanup: ExitStack, network: str, old: str) -> None:
-        self.nodes = [Server(cleanup, work, f"{network}.{n}") for n in range(1, 6)]
+        self.nodes = [Server(cleanup, work, f"{network}.{n}") for n in range(1, 7)]
         self.seed = self.nodes[0].address
         for node in self.nodes[:3]:
             node.launcher = [old]
@@ -97,6 +97,20 @@ class Scenario:
     def decommission(self) -> None:
         admin(self.nodes[3].address, None, "decommission", {}, SECONDS)
 
+    def upgrade_during_join(self, old: str) -> None:
+        joiner = self.nodes[5]
+        current, joiner.launcher = joiner.launcher, [old]
+        self.spawn(joiner, "stream_throughput_outbound=64KiB/s")
+        log = joiner.data / "logs/helenus.log"
+        wait_until("streaming", lambda: log.exists() and "streaming about" in log.read_text(), SECONDS)
+        assert "Helenus is ready" not in joiner.output.read_text()
+        joiner.kill()
+        for node in *self.nodes[:2], joiner:
+            if node is not joiner:
+                node.stop()
+            node.launcher = current
+            self.spawn(node).ready(SECONDS)
+
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
@@ -114,6 +128,8 @@ def main() -> None:
         scenario.check("replacement", 4)
         scenario.decommission()
         scenario.check("decommission", 3)
+        scenario.upgrade_during_join(old)
+        scenario.check("upgrade during a join", 4)
 
 
 if __name__ == "__main__":
