@@ -13,7 +13,7 @@ shards of that file size, which lets it stream whole files by zero copy.
 Prints a line of JSON for each operation:
 
 written   by the new node for each byte that it keeps, until its compactions have finished
-seconds   from its first file until it logs the end of streaming
+seconds   from its first file until it logs the end of its join
 cpu       seconds for each GB that it keeps: of the new node until its compactions have finished, and of the
           sources until the end of streaming
 warm      the same without the JIT compilers, whose work does not grow with the data
@@ -30,6 +30,7 @@ import socket
 import subprocess
 import sys
 import time
+from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, suppress
 from pathlib import Path
@@ -43,20 +44,19 @@ FILES = 220
 
 
 class HelenusNode:
-    END_OF_STREAMING = "streaming is complete"
+    END_OF_STREAMING = "This node has joined"
 
     def __init__(self, cluster: "Cluster", address: str, is_baseline: bool, replaced: str) -> None:
         options = cluster.options
         self.server = harness.Server(cluster.stack, cluster.work, address)
         self.address, self.data, self.log = address, self.server.data, self.server.data / "logs/helenus.log"
         settings = [f"admin_address={address}", "compaction_throughput=0/s", "auto_repair_enabled=false",
-                    "stream_throughput_outbound=0/s", f"memtable_space={cluster.memtable}"]
+                    f"stream_throughput_outbound={options.rate}B/s", f"memtable_space={cluster.memtable}",
+                    f"max_sstable_size={options.mebibytes * MIB // FILES}B"]
         if replaced:
             settings.append(f"replace_address={replaced}")
         if is_baseline:
             self.server.launcher = [f"{options.baseline}/tools/bin/helenus"]
-        else:
-            settings.append(f"max_sstable_size={options.mebibytes * MIB // FILES}B")
         self.server.spawn("--seeds", options.address, *(f"--set={each}" for each in settings))
 
     def pid(self) -> int:
@@ -66,11 +66,13 @@ class HelenusNode:
         return not self.server.is_running()
 
     def ready(self) -> None:
+        """A node serves clients from the first step of its join."""
         self.server.ready(STEP_SECONDS)
+        harness.wait_until("the join", lambda: admin(self.address, "info")["mode"] == "NORMAL", STEP_SECONDS)
 
     def command(self, name: str) -> None:
         if name == "cleanup":  # it is automatic
-            harness.wait_until(name, lambda: "cleanup has removed" in self.log.read_text(), 3600)
+            harness.wait_until(name, lambda: not (self.data / "metadata/cleanup-pending").exists(), 3600)
         else:
             assert admin(self.address, name, {"keyspace": "moved"}).get("state", "completed") == "completed"
 
@@ -83,9 +85,10 @@ class CassandraNode:
 
     def __init__(self, cluster: "Cluster", address: str, replaced: str) -> None:
         self.address, self.data = address, cluster.work / address
+        rate = f"{cluster.options.rate // 3}B/s"  # it limits each of the three sources
         settings = {"data_file_directories": f"[{self.data}/data]", "commitlog_directory": f"{self.data}/log",
-                    "compaction_throughput": "0MiB/s", "stream_throughput_outbound": "0MiB/s",
-                    "entire_sstable_stream_throughput_outbound": "0MiB/s", "write_request_timeout": "25s",
+                    "compaction_throughput": "0MiB/s", "stream_throughput_outbound": rate,
+                    "entire_sstable_stream_throughput_outbound": rate, "write_request_timeout": "25s",
                     "allocate_tokens_for_local_replication_factor": "3"}
         flags = "-Dcassandra.ring_delay_ms=5000"
         if replaced:
@@ -173,12 +176,13 @@ class Cluster:
     def directory(node: Node) -> Path:
         return next(node.data.glob("data/moved/rows-*"))
 
-    def run_on(self, nodes: list[Node], command: str) -> int:
+    def run_on(self, nodes: list[Node], command: str, first: Callable[[], None] = lambda: None) -> int:
         """Returns the bytes that the nodes write until their compactions have finished."""
         def run(node: Node) -> int:
             with ExitStack() as stack:
                 meter = TableMeter(stack, self.directory(node))
                 meter.restart()
+                first()
                 node.command(command)
                 meter.settle(3, STEP_SECONDS)
             return meter.restart().written
@@ -201,12 +205,12 @@ class Cluster:
         begin, own, theirs = time.monotonic(), cpu_of([node]), cpu_of(self.nodes)
         with ExitStack() as stack, ThreadPoolExecutor(1) as thread:
             meter = TableMeter(stack, self.directory(node))
+            cleanup = None if replaced else thread.submit(self.clean_up, node)
             while node.END_OF_STREAMING not in node.log.read_text():
                 assert not node.has_failed(), node.log.read_text()
                 time.sleep(0.05)
             result: Result = {"seconds": time.monotonic() - begin}
             used = {f"{kind}_sources": now - theirs[kind] for kind, now in cpu_of(self.nodes).items()}
-            cleanup = None if replaced else thread.submit(self.clean_up, node)
             meter.settle(3, STEP_SECONDS)
             used |= {f"{kind}_receiver": now - own[kind] for kind, now in cpu_of([node]).items()}
             node.ready()
@@ -219,8 +223,7 @@ class Cluster:
 
     def clean_up(self, joiner: Node) -> float:
         before = self.size(*self.nodes)
-        joiner.ready()
-        return self.run_on(self.nodes, "cleanup") / (before - self.size(*self.nodes))
+        return self.run_on(self.nodes, "cleanup", joiner.ready) / (before - self.size(*self.nodes))
 
     def replace(self) -> Result:
         for node in [] if self.options.unrepaired else self.nodes[:2]:  # which have every range
@@ -285,15 +288,15 @@ def measure(work: Path, options: argparse.Namespace, server: str) -> bool:
     return is_right
 
 
-def main() -> None:
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawTextHelpFormatter)
+def parse_options(parser: argparse.ArgumentParser, mebibytes: int) -> argparse.Namespace:
+    parser.set_defaults(rate=0)
     add = parser.add_argument
     add("--servers", type=lambda text: text.split(","), default=["helenus", "baseline", "cassandra"])
-    add("--mebibytes", type=int, default=4096, help="of each of the three nodes")
+    add("--mebibytes", type=int, default=mebibytes, help="of each of the three nodes")
     add("--value-bytes", type=int, default=4096)
     add("--index", action="store_true", help="with a secondary index")
     add("--unrepaired", action="store_true", help="no repair before the replacement")
-    add("--baseline", default="1.2", help="a release, a commit or a checkout")
+    add("--baseline", default="1.3", help="a release, a commit or a checkout")
     add("--address", default="127.0.0.21", help="of the first node")
     add("--java", required=True, help=argparse.SUPPRESS)
     add("--class-path", required=True, help=argparse.SUPPRESS)
@@ -302,6 +305,12 @@ def main() -> None:
         parser.error(f"unknown server {min(unknown)}; must be one of {', '.join(SERVERS)}")
     if {"baseline", "mixed"} & set(options.servers):
         options.baseline = str(harness.release_checkout(options.baseline))
+    return options
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawTextHelpFormatter)
+    options = parse_options(parser, mebibytes=4096)
     with workspace(small_jvms=False) as (work, _):
         outcomes = [measure(work / "run", options, server) for server in options.servers]
     sys.exit(0 if all(outcomes) else 1)
