@@ -22,6 +22,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterAll;
@@ -256,6 +257,45 @@ class ExportImportTest {
             assertThat(error("ExportTableToPointInTime", exportRequest("changes", "", invalid)))
                     .startsWith("InvalidExportTimeException");
         }
+    }
+
+    @Test
+    @Tag("extended") // each export waits 10 s for transactions
+    void anIncrementalExportFindsItsPartitionsInTheLogAndInSSTables() throws Exception {
+        write(
+                "many/a.csv",
+                "p,s\n"
+                        + IntStream.range(0, 300)
+                                .mapToObj("p%d,1\n"::formatted)
+                                .collect(Collectors.joining()));
+        assertThat(load("sparse", "many/", "'InputFormat':'CSV'").importedItemCount())
+                .isEqualTo(300);
+        TableFixture table = new TableFixture(node, "sparse");
+        var session = node.helenus().session();
+        node.helenus().storage().tables().forEach(store -> store.flush().join());
+        table.ok(
+                "UpdateContinuousBackups",
+                "'PointInTimeRecoverySpecification':{'PointInTimeRecoveryEnabled':true}");
+        table.ok("PutItem", "'Item':{'p':{'S':'early'},'s':{'N':'1'}}");
+        BigDecimal start = boundary();
+        table.ok("PutItem", "'Item':{'p':{'S':'p7'},'s':{'N':'1'},'g':{'S':'new'}}");
+        session.execute("DELETE FROM dynamodb.sparse WHERE pk = 'p8'");
+        BigDecimal written = boundary();
+        session.execute("TRUNCATE dynamodb.sparse");
+        BigDecimal truncated = boundary();
+        String period =
+                ",'ExportType':'INCREMENTAL_EXPORT','IncrementalExportSpecification':{'ExportFromTime':%s,'ExportToTime':%s}";
+
+        assertThat(records(export("sparse", "", period.formatted(start, written))))
+                .satisfiesExactlyInAnyOrder(
+                        put -> assertThat(put).contains("'p7'", "OldImage", "NewImage"),
+                        deleted ->
+                                assertThat(deleted)
+                                        .contains("'p8'", "OldImage")
+                                        .doesNotContain("NewImage"));
+        assertThat(records(export("sparse", "", period.formatted(written, truncated))))
+                .hasSize(300)
+                .noneMatch(each -> each.contains("NewImage"));
     }
 
     @Test

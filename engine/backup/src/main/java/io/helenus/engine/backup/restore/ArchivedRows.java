@@ -26,7 +26,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /// The rows that a table had at a moment, merged from the archive without restoring the table. They are sorted on this
@@ -89,6 +91,34 @@ public final class ArchivedRows implements AutoCloseable {
         return source.parts().stream().mapToLong(ArchivePart::bytes).sum();
     }
 
+    /// The tokens outside of which the table has the same rows as at an earlier moment. Reads the log, and the SSTables that
+    /// only one of the two moments has.
+    public RangeSet changedSince(ArchivedRows earlier) throws IOException {
+        deleteScratch();
+        environment.files().createDirectories(scratch);
+        List<ArchivePart> parts =
+                ChangedTokens.partsBetween(
+                        earlier.source.parts(), source.parts(), waiter::requireRunning);
+        ChangedTokens changed = new ChangedTokens();
+        try (PartReader reader = reader(parts)) {
+            for (int i = 0; i < parts.size() && !changed.isAll(); i++) {
+                waiter.requireRunning();
+                reader.readNext(changed);
+            }
+        }
+        return changed.toRanges();
+    }
+
+    private PartReader reader(List<ArchivePart> parts) {
+        return new PartReader(
+                parts,
+                0,
+                location.parts().objects().store().transfers(),
+                location.parts().rawFiles(),
+                scratch,
+                _ -> waiter.requireRunning());
+    }
+
     /// The caller closes the cursor before the next call. It includes tombstones, but nothing that they shadow.
     public RowCursor read(RangeSet ranges) throws IOException {
         deleteScratch();
@@ -97,22 +127,20 @@ public final class ArchivedRows implements AutoCloseable {
         Timing timing = environment.coordinator().environment().timing();
         var bulk =
                 new BulkEnvironment(files, timing.wallMicros(), timing.random(), Runnable::run, 1);
+        // Thousands of log chunks have the ranges of their replica, and there can be many wanted
+        // ranges.
+        Map<RangeSet, Boolean> overlaps = new HashMap<>();
         List<ArchivePart> parts =
                 source.parts().stream()
-                        .filter(part -> !part.ranges().intersect(ranges).isEmpty())
+                        .filter(part ->
+                                overlaps.computeIfAbsent(
+                                        part.ranges(), its -> !its.intersect(ranges).isEmpty()))
                         .map(part -> part.within(ranges))
                         .toList();
         try (var writer =
                         new SortingEntryWriter(
                                 bulk, table(), scratch.resolve("sorted"), SORT_BYTES, FILE_BYTES);
-                var reader =
-                        new PartReader(
-                                parts,
-                                0,
-                                location.parts().objects().store().transfers(),
-                                location.parts().rawFiles(),
-                                scratch,
-                                _ -> waiter.requireRunning())) {
+                var reader = reader(parts)) {
             RowSink sink = new SorterInput(writer, new TokenFilter(ranges));
             for (int i = 0; i < parts.size(); i++) {
                 reader.readNext(sink);

@@ -53,8 +53,13 @@ final class TableExport {
                                     : open(job.sources().getFirst(), "before")) {
                 ItemTable table =
                         Objects.requireNonNull(ItemTable.offline(after.keyspace(), after.table()));
-                for (RangeSet range :
+                RangeSet wanted = before == null ? RangeSet.ALL : after.changedSince(before);
+                for (RangeSet part :
                         ranges(after.bytes() + (before == null ? 0 : before.bytes()))) {
+                    RangeSet range = part.intersect(wanted);
+                    if (range.isEmpty()) {
+                        continue;
+                    }
                     try (var now = items(after, range, table, job.sources().getLast());
                             var earlier =
                                     before == null

@@ -5,6 +5,7 @@ import io.helenus.engine.maintenance.load.RowSink;
 import io.helenus.gossip.ring.RangeSet;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 
 /// One SSTable or log chunk of one node, cut to what belongs to a [RestorePoint].
 public interface ArchivePart {
@@ -37,6 +38,14 @@ public interface ArchivePart {
     /// The same part for a reader that needs only some token ranges. It may still deliver rows of others.
     default ArchivePart within(RangeSet wanted) {
         return this;
+    }
+
+    /// Parts that have at least the partitions which read differently through this part and through `earlier`: those that only one
+    /// of the two has, and those with a TTL. Blocks.
+    ///
+    /// @param earlier the part with the same name at an earlier moment
+    default List<ArchivePart> changesSince(ArchivePart earlier) {
+        return List.of(earlier, this);
     }
 
     default Prefetch prefetch() {

@@ -12,12 +12,16 @@ import io.helenus.engine.backup.objectstore.ObjectStore;
 import io.helenus.engine.maintenance.load.RowSink;
 import io.helenus.engine.maintenance.load.TokenFilter;
 import io.helenus.engine.storage.files.StorageFiles;
+import io.helenus.engine.storage.mutation.MutationReader;
 import io.helenus.gossip.ring.RangeSet;
 import io.helenus.sstable.cache.BlockCache;
+import io.helenus.sstable.model.Cells;
+import io.helenus.sstable.model.RowView;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 /// Finds the SSTables and log chunks that make up a replica, and reads them.
 ///
@@ -61,19 +65,21 @@ public record ArchiveParts(
             StoredChunk chunk = chunks.get(i);
             long next = i + 1 < chunks.size() ? chunks.get(i + 1).name().from() : logEnd;
             if (next > position && chunk.name().firstArrival() <= replica.through()) {
-                parts.add(new LogPart(store, replica, chunk, next, tokens));
+                parts.add(new LogPart(store, replica, chunk, next, tokens, _ -> true));
             }
         }
         return parts;
     }
 
     /// @param next where the next chunk in the store begins
+    /// @param isWanted selects among the replica's mutations
     private record LogPart(
             ArchiveStore store,
             ReplicaState replica,
             StoredChunk chunk,
             long next,
-            TokenFilter tokens)
+            TokenFilter tokens,
+            Predicate<LogChunk.Entry> isWanted)
             implements ArchivePart {
         @Override
         public String name() {
@@ -88,6 +94,46 @@ public record ArchiveParts(
         @Override
         public RangeSet ranges() {
             return replica.ranges();
+        }
+
+        @Override
+        public List<ArchivePart> changesSince(ArchivePart earlier) {
+            if (!(earlier instanceof LogPart other && replica.continues(other.replica))) {
+                return List.of(earlier, this);
+            }
+            long since = other.replica.through();
+            MutationReader mutation = new MutationReader();
+            RowView row = new RowView();
+            Predicate<LogChunk.Entry> mayDiffer =
+                    entry ->
+                            entry.arrival() > since
+                                    || hasTtl(
+                                            mutation.wrap(
+                                                    entry.array(), entry.offset(), entry.length()),
+                                            row);
+            return List.of(new LogPart(store, replica, chunk, next, tokens, mayDiffer));
+        }
+
+        /// Elements of collections are not examined, and count as expiring.
+        private static boolean hasTtl(MutationReader mutation, RowView row) {
+            byte[] array = mutation.array();
+            for (var each = mutation.next();
+                    each != MutationReader.Operation.END;
+                    each = mutation.next()) {
+                if (each == MutationReader.Operation.ENTRY) {
+                    int at = mutation.valueOffset();
+                    if ((array[at] & Cells.ELEMENT) != 0
+                            || row.wrap(array, at, mutation.valueLength()).livenessExpires()) {
+                        return true;
+                    }
+                    while (row.nextCell()) {
+                        if (row.cell().expires()) {
+                            return true;
+                        }
+                    }
+                }
+            }
+            return false;
         }
 
         @Override
@@ -115,7 +161,8 @@ public record ArchiveParts(
                         if (entry.position() > base.position()
                                 && entry.table().equals(base.table())
                                 && tokens.contains(token(entry))
-                                && !replica.isRemoved(entry, token(entry))) {
+                                && !replica.isRemoved(entry, token(entry))
+                                && isWanted.test(entry)) {
                             sink.mutation(entry.array(), entry.offset(), entry.length());
                         }
                     };

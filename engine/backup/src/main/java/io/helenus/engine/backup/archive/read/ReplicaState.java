@@ -63,6 +63,15 @@ record ReplicaState(
         return false;
     }
 
+    /// Whether it takes the same mutations from the log as an earlier state, and after them only later arrivals.
+    boolean continues(ReplicaState earlier) {
+        return base().id().equals(earlier.base().id())
+                && base().position() == earlier.base().position()
+                && ranges.equals(earlier.ranges)
+                && removals.equals(earlier.removals)
+                && through >= earlier.through;
+    }
+
     FileSet base() {
         return files.getFirst();
     }

@@ -7,7 +7,6 @@ import io.helenus.engine.backup.objectstore.ObjectStoreException;
 import io.helenus.engine.maintenance.load.RowSink;
 import io.helenus.engine.maintenance.load.TokenFilter;
 import io.helenus.gossip.ring.RangeSet;
-import io.helenus.sstable.file.BlockFile;
 import io.helenus.sstable.file.CorruptFileException;
 import io.helenus.sstable.file.CorruptSSTableException;
 import io.helenus.sstable.file.DeferredValues;
@@ -18,6 +17,7 @@ import io.helenus.sstable.model.RowCursor;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,6 +52,27 @@ record SSTablePart(
         return new SSTablePart(reader, prefix, object, fewer, 2 * width(fewer) <= width(ranges));
     }
 
+    @Override
+    public List<ArchivePart> changesSince(ArchivePart earlier) {
+        if (!(earlier instanceof SSTablePart other && other.ranges.equals(ranges))) {
+            return List.of(earlier, this);
+        }
+        try (ObjectFile stored = new ObjectFile(reader.objects().store(), object);
+                SSTableReader sstable = open(stored)) {
+            return sstable.metadata().expiring() == 0 ? List.of() : List.of(this);
+        } catch (IOException | CorruptSSTableException | UncheckedIOException e) {
+            LOG.info(
+                    "Downloading all of {} after a ranged read failed: {}",
+                    object.key(),
+                    e.toString());
+            return List.of(this);
+        }
+    }
+
+    private SSTableReader open(ObjectFile stored) throws IOException {
+        return SSTableReader.open(reader.store().encryption().decrypt(stored), reader.cache());
+    }
+
     private static double width(RangeSet set) {
         return set.ranges().stream()
                 .mapToDouble(it -> (double) it.right() - (double) it.left())
@@ -84,8 +105,7 @@ record SSTablePart(
     private void readRanges(Path scratchFile, TransferListener listener, RowSink sink)
             throws IOException {
         try (ObjectFile stored = new ObjectFile(reader.objects().store(), object)) {
-            BlockFile plain = reader.store().encryption().decrypt(stored);
-            scan(SSTableReader.open(plain, reader.cache()), sink);
+            scan(open(stored), sink);
         } catch (CorruptSSTableException
                 | CorruptFileException
                 | UncheckedIOException
