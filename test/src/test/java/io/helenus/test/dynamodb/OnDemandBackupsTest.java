@@ -166,6 +166,14 @@ class OnDemandBackupsTest {
                 .isEqualTo(arns.subList(0, 1));
         assertThat(list(r -> r.backupType("ALL"))).containsAll(arns).contains(other);
         assertThat(list(r -> r.backupType("SYSTEM"))).isEmpty();
+
+        String first =
+                node.client()
+                        .listBackups(r -> r.tableName("listed").limit(1))
+                        .lastEvaluatedBackupArn();
+        String added = backUp(table);
+        assertThat(list(r -> r.tableName("listed").exclusiveStartBackupArn(first)))
+                .containsExactly(arns.get(1), arns.get(2), added);
     }
 
     @Test

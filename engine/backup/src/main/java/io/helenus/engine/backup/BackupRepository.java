@@ -56,15 +56,15 @@ public final class BackupRepository {
     /// All backups, the oldest first.
     public List<BackupSummary> list() throws IOException {
         List<BackupSummary> all = new ArrayList<>();
-        for (String name : names()) {
+        for (String name : names("")) {
             find(name).ifPresent(all::add);
         }
         all.sort(Comparator.comparing(BackupRepository::timeOf));
         return all;
     }
 
-    List<String> names() throws IOException {
-        return store.list(HEADERS).stream()
+    List<String> names(String prefix) throws IOException {
+        return store.list(HEADERS + prefix).stream()
                 .map(object -> object.key().substring(HEADERS.length()))
                 .toList();
     }

@@ -33,6 +33,11 @@ public record TableBackupName(String table, String id) {
         return parts.matches() ? new TableBackupName(parts.group(1), parts.group(2)) : null;
     }
 
+    /// What the names of a table's backups begin with, or those of all tables.
+    static String prefix(@Nullable String table) {
+        return table == null ? "table-" : new TableBackupName(table, "").toString();
+    }
+
     /// False if the backup is certainly of another table.
     public boolean mayBeOf(String tableName) {
         return equals(new TableBackupName(tableName, id));

@@ -10,11 +10,8 @@ import io.helenus.engine.util.background.BackgroundTasks;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -42,6 +39,7 @@ public final class TableBackups {
     private final PendingBackups pending;
     private final TableBackupRecovery recovery;
     private final Waiter waiter;
+    private final TableBackupNames names;
 
     /// The backups that requests to this node are creating or deleting.
     private final Set<String> inProgress = new HashSet<>(); // guarded by itself
@@ -59,6 +57,7 @@ public final class TableBackups {
         this.metrics = metrics;
         repository = environment.repository();
         pending = new PendingBackups(environment);
+        names = new TableBackupNames(repository, environment.nanoTime());
         waiter = new Waiter(environment.nanoTime());
         recovery = new TableBackupRecovery(environment, local, this::isInProgress, tasks);
     }
@@ -126,16 +125,9 @@ public final class TableBackups {
         }
     }
 
-    /// The names of all clusters' table backups in the location, the oldest first.
-    public List<TableBackupName> names() throws IOException {
-        List<TableBackupName> names =
-                repository.names().stream()
-                        .map(TableBackupName::parse)
-                        .filter(Objects::nonNull)
-                        .sorted(Comparator.comparing(TableBackupName::id))
-                        .toList();
-        complete.keySet().retainAll(new HashSet<>(names));
-        return names;
+    /// See [TableBackupNames#open].
+    public TableBackupNames.Cursor names(@Nullable String table, String afterId) {
+        return names.open(table, afterId);
     }
 
     /// As [#find], but may return a complete backup that has just been deleted.
@@ -158,7 +150,10 @@ public final class TableBackups {
         TableBackup backup = new TableBackup(name, header, found.manifest());
         if (!backup.isComplete()) {
             recovery.ensureWatching();
-        } else if (complete.size() < CACHED_MAX) {
+        } else {
+            if (complete.size() >= CACHED_MAX) {
+                complete.clear(); // nothing else removes the backups that other nodes have deleted
+            }
             complete.put(name, backup);
         }
         return backup;
@@ -197,6 +192,8 @@ public final class TableBackups {
             pending.write(name, true, null);
             boolean isDeleted = repository.deleteHeader(name);
             if (isDeleted) {
+                complete.remove(backup.name());
+                names.forget();
                 LOG.info("Deleted backup {}", name);
             }
             return isDeleted;

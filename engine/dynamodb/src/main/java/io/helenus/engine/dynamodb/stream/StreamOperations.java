@@ -57,14 +57,14 @@ public final class StreamOperations {
         String name = in.resourceName("TableName");
         in.check();
         Arns.Arn after = startArn == null ? null : parse(startArn);
-        if (name != null) {
-            var _ = tables.existing(name);
-        }
+        Stream<ItemTable> listed =
+                name != null
+                        ? Stream.of(tables.existing(name))
+                        : tables.from(after == null ? "" : after.table());
         List<TableStream> streams =
-                tables.all().stream()
-                        .filter(table -> name == null || table.name().equals(name))
-                        .flatMap(table -> TableStream.of(table, now()).stream())
+                listed.flatMap(table -> TableStream.of(table, now()).stream())
                         .filter(stream -> after == null || isListedAfter(stream, after))
+                        .limit(limit + 1L)
                         .toList();
         out.beginArray("Streams");
         for (TableStream stream : streams.subList(0, Math.min(limit, streams.size()))) {

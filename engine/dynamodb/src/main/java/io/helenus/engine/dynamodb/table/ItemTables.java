@@ -12,6 +12,7 @@ import io.helenus.engine.schema.TableTrait;
 import io.helenus.engine.schema.options.DynamoOption.OptionKey;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -26,9 +27,12 @@ public final class ItemTables {
     /// The tables that have been looked up in one schema epoch, by name.
     private record Cache(long epoch, Map<String, ItemTable> tables) {}
 
+    private record Names(long epoch, NavigableSet<String> sorted) {}
+
     private final Backend backend;
     private final LocalRegion region;
     private volatile Cache cache = new Cache(-1, Map.of());
+    private volatile Names names = new Names(-1, new TreeSet<>());
 
     public ItemTables(Backend backend) {
         this.backend = backend;
@@ -115,19 +119,36 @@ public final class ItemTables {
 
     /// In the order of their names.
     public List<ItemTable> all() {
-        return names().map(this::findStored).filter(Objects::nonNull).toList();
+        return from("").toList();
+    }
+
+    /// The same, beginning at a name. It looks a table up only when the stream reaches it.
+    public Stream<ItemTable> from(String first) {
+        return names(first, true).map(this::findStored).filter(Objects::nonNull);
     }
 
     /// Sorted, and with the tables whose replica is pending here.
-    Stream<String> names() {
-        KeyspaceSchema keyspace = backend.schemas().current().keyspace(backend.keyspace());
-        return keyspace == null
-                ? Stream.empty()
-                : keyspace.tables().values().stream()
+    Stream<String> names(String first, boolean isInclusive) {
+        Schema schema = backend.schemas().current();
+        Names known = names;
+        if (known.epoch() != schema.epoch()) {
+            known = new Names(schema.epoch(), new TreeSet<>());
+            KeyspaceSchema keyspace = schema.keyspace(backend.keyspace());
+            if (keyspace != null) {
+                keyspace.tables().values().stream()
                         .filter(ItemTables::isApiTable)
                         .filter(table -> region.stores(keyspace, table) || region.awaits(table))
                         .map(CqlNames::apiName)
-                        .sorted();
+                        .forEach(known.sorted()::add);
+            }
+            names = known;
+        }
+        // The stream of a tail set would count its elements first.
+        NavigableSet<String> sorted = known.sorted();
+        return Stream.iterate(
+                isInclusive ? sorted.ceiling(first) : sorted.higher(first),
+                Objects::nonNull,
+                sorted::higher);
     }
 
     /// Whether an index that was added to an existing table still lacks items. The first call that finds it built

@@ -4,6 +4,7 @@ import io.helenus.engine.backup.BackedUpTable;
 import io.helenus.engine.backup.BackupException;
 import io.helenus.engine.backup.TableBackup;
 import io.helenus.engine.backup.TableBackupName;
+import io.helenus.engine.backup.TableBackupNames;
 import io.helenus.engine.backup.TableBackups;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.FeatureLevel;
@@ -157,9 +158,9 @@ final class OnDemandBackups {
         if (backups != null && (type == null || type.equals("USER") || type.equals("ALL"))) {
             BackupAccess access = access(call);
             int count = 0;
-            for (TableBackupName each : backups.names()) {
-                boolean mayMatch =
-                        each.id().compareTo(after) > 0 && (name == null || each.mayBeOf(name));
+            TableBackupNames.Cursor names = backups.names(name, after);
+            for (TableBackupName each = names.next(); each != null; each = names.next()) {
+                boolean mayMatch = name == null || each.mayBeOf(name);
                 TableBackup backup = mayMatch ? backups.findListed(each) : null;
                 if (backup != null
                         && (name == null || name.equals(backup.table().name()))

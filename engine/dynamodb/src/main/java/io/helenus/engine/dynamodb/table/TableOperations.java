@@ -89,7 +89,7 @@ public final class TableOperations {
         String after = Objects.requireNonNullElse(in.resourceName("ExclusiveStartTableName"), "");
         in.check();
         new LocalRegion(backend).requireServing();
-        List<String> names = tables.names().filter(name -> name.compareTo(after) > 0).toList();
+        List<String> names = tables.names(after, false).limit(limit + 1L).toList();
         out.put("TableNames", names.subList(0, Math.min(limit, names.size())))
                 .put("LastEvaluatedTableName", names.size() > limit ? names.get(limit - 1) : null);
     }
