@@ -13,6 +13,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
@@ -27,7 +28,7 @@ public final class Snapshots {
 
     private static final long MEASURED_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-    private record Measured(Map<String, Long> bytes, long changes, long atNanos) {}
+    private record Measured(Map<Path, Long> bytes, long changes, long atNanos) {}
 
     private final AtomicLong changes = new AtomicLong();
     private volatile @Nullable Measured measured;
@@ -45,6 +46,11 @@ public final class Snapshots {
 
     /// In order of keyspace, table directory and tag. Measures each of their files.
     public List<Snapshot> list() throws IOException {
+        return list(_ -> true);
+    }
+
+    /// The same for some tags.
+    public List<Snapshot> list(Predicate<String> isTag) throws IOException {
         List<Snapshot> found = new ArrayList<>();
         // A renamed table's directory has its original name.
         Map<Path, String> names = new HashMap<>();
@@ -55,14 +61,15 @@ public final class Snapshots {
                     files.list(
                             directory,
                             table.keyspace(),
-                            names.getOrDefault(directory, table.table())));
+                            names.getOrDefault(directory, table.table()),
+                            isTag));
         }
         return found;
     }
 
-    /// The disk space that only snapshots take, by `keyspace.table`. For callers that poll: on a large node, it may lag a minute
+    /// The disk space that only snapshots take, by table directory. For callers that poll: on a large node, it may lag a minute
     /// behind compactions.
-    public Map<String, Long> ownBytes() throws IOException {
+    public Map<Path, Long> ownBytes() throws IOException {
         Measured last = measured;
         long seen = changes.get();
         long now = engine.nanoTime();
@@ -73,15 +80,29 @@ public final class Snapshots {
                         >= MANY_FILES) {
             return last.bytes();
         }
-        Map<String, Long> bytes =
+        Map<Path, Long> bytes =
                 list().stream()
                         .collect(
                                 Collectors.toUnmodifiableMap(
-                                        each -> each.keyspace() + "." + each.table(),
-                                        Snapshot::ownBytes,
-                                        Long::sum));
+                                        Snapshots::tableDirectory, Snapshot::ownBytes, Long::sum));
         measured = new Measured(bytes, seen, now);
         return bytes;
+    }
+
+    /// The same for some tables, from their own directories.
+    public Map<Path, Long> ownBytes(Collection<TableStore> tables) throws IOException {
+        Map<Path, Long> bytes = new HashMap<>();
+        for (TableStore table : tables) {
+            List<Snapshot> its =
+                    files.list(table.directory(), table.name().keyspace(), table.name().table());
+            bytes.put(table.directory(), its.stream().mapToLong(Snapshot::ownBytes).sum());
+        }
+        return bytes;
+    }
+
+    private static Path tableDirectory(Snapshot snapshot) {
+        return Objects.requireNonNull(
+                Objects.requireNonNull(snapshot.directory().getParent()).getParent());
     }
 
     /// Deletes what was left of some when the last process ended.
@@ -142,8 +163,14 @@ public final class Snapshots {
     ///
     /// @return how many
     public synchronized int delete(Predicate<Snapshot> chosen) throws IOException {
+        return delete(_ -> true, chosen);
+    }
+
+    /// The same among the snapshots with some tags.
+    public synchronized int delete(Predicate<String> isTag, Predicate<Snapshot> chosen)
+            throws IOException {
         int deleted = 0;
-        for (Snapshot snapshot : list()) {
+        for (Snapshot snapshot : list(isTag)) {
             if (chosen.test(snapshot)) {
                 files.delete(snapshot.directory());
                 deleted++;

@@ -385,9 +385,15 @@ public final class RepairService {
     /// Of all user tables and views.
     public List<TableRepairStatus> status() {
         ClusterState state = environment.topology().state();
+        return state == null ? List.of() : status(RepairSchedule.tables(state));
+    }
+
+    /// The same for some stored tables of users.
+    public List<TableRepairStatus> status(List<TableSchema> tables) {
+        ClusterState state = environment.topology().state();
         List<TableRepairStatus> all = new ArrayList<>();
         if (state != null) {
-            for (TableSchema table : RepairSchedule.tables(state)) {
+            for (TableSchema table : tables) {
                 TableStore store = environment.storage().table(table.id());
                 if (store != null) {
                     all.add(

@@ -18,6 +18,15 @@ import java.util.StringJoiner;
 final class MaskRows {
     private MaskRows() {}
 
+    static boolean hasMasks(TableSchema table) {
+        for (ColumnSchema column : table.columns()) {
+            if (column.mask() != null) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     static void masks(TableSchema shown, VirtualRows rows) {
         for (ColumnSchema column : shown.columns()) {
             MaskSchema mask = column.mask();

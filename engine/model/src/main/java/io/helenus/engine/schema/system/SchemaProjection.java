@@ -47,7 +47,7 @@ final class SchemaProjection {
                         byTable(
                                 it -> !it.dropped().isEmpty(),
                                 SchemaProjection::droppedColumnRows)),
-                stored(current, "column_masks", byTable(_ -> true, MaskRows::masks)),
+                stored(current, "column_masks", byTable(MaskRows::hasMasks, MaskRows::masks)),
                 stored(
                         current,
                         "types",

@@ -29,9 +29,11 @@ import io.helenus.engine.util.metrics.LogText;
 import io.helenus.engine.util.metrics.UserText;
 import io.helenus.engine.util.statements.StatementText;
 import io.helenus.sstable.model.ByteWriter;
+import java.lang.ref.SoftReference;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -53,6 +55,13 @@ final class SchemaExecution {
     private final DescribeResult.Cluster cluster;
     private final WriteClock clock;
     private final WallClock wallMicros;
+
+    private record Description(UUID schemaVersion, Describe statement, @Nullable String keyspace) {}
+
+    private record Described(Description description, DescribeResult result) {}
+
+    /// The latest DESCRIBE result with several pages, so that the schema is not formatted again for each.
+    private volatile SoftReference<@Nullable Described> lastPaged = new SoftReference<>(null);
 
     SchemaExecution(
             SchemaAuthority schemas,
@@ -81,8 +90,18 @@ final class SchemaExecution {
     }
 
     Outcome describe(Describe describe, Schema schema, Request request, ByteWriter body) {
-        DescribeResult answer =
-                DescribeResult.of(describe, schema, request.effectiveKeyspace(), cluster);
+        Description asked =
+                new Description(schema.version(), describe, request.effectiveKeyspace());
+        Described last = lastPaged.get();
+        DescribeResult answer;
+        if (request.pagingState != null && last != null && last.description().equals(asked)) {
+            answer = last.result();
+        } else {
+            answer = DescribeResult.of(describe, schema, asked.keyspace(), cluster);
+            if (request.pageSize > 0 && answer.rows().size() > request.pageSize) {
+                lastPaged = new SoftReference<>(new Described(asked, answer));
+            }
+        }
         DescribedPage.write(answer, schema, request, body);
         return Outcome.DONE;
     }

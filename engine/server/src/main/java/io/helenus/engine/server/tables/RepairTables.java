@@ -54,7 +54,7 @@ public final class RepairTables {
 
     public static List<VirtualTable> tables(RepairService service) {
         return List.of(
-                ComputedTable.of(STATUS, service::status, RepairTables::status),
+                ComputedTable.of(STATUS, service::status, RepairTables::status).blocking(),
                 ComputedTable.of(HISTORY, service::jobs, RepairTables::job));
     }
 

@@ -13,6 +13,8 @@ import io.helenus.engine.types.value.Wire;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /// `system_views.snapshots`: what `nodetool listsnapshots` shows, read from disk for each query.
 public final class SnapshotsTable {
@@ -31,13 +33,17 @@ public final class SnapshotsTable {
     private SnapshotsTable() {}
 
     static VirtualTable of(StorageEngine storage) {
-        return ComputedTable.of(SCHEMA, () -> list(storage.snapshots()), SnapshotsTable::write)
+        return ComputedTable.of(
+                        SCHEMA,
+                        rows ->
+                                list(storage.snapshots(), rows.names("name"))
+                                        .forEach(each -> write(each, rows.add())))
                 .blocking();
     }
 
-    private static List<Snapshot> list(Snapshots snapshots) {
+    private static List<Snapshot> list(Snapshots snapshots, @Nullable Set<String> tags) {
         try {
-            return snapshots.list();
+            return snapshots.list(tag -> tags == null || tags.contains(tag));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

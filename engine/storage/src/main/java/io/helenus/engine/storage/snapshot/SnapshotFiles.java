@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -186,8 +187,15 @@ public final class SnapshotFiles {
     /// The snapshots in one table's directory.
     public List<Snapshot> list(Path tableDirectory, String keyspace, String table)
             throws IOException {
+        return list(tableDirectory, keyspace, table, _ -> true);
+    }
+
+    /// The same for some tags. It does not read the other snapshots.
+    public List<Snapshot> list(
+            Path tableDirectory, String keyspace, String table, Predicate<String> isTag)
+            throws IOException {
         List<Snapshot> found = new ArrayList<>();
-        for (Path directory : directories(tableDirectory)) {
+        for (Path directory : directories(tableDirectory, isTag)) {
             Snapshot snapshot = read(directory, tableDirectory, keyspace, table);
             if (files.exists(directory)) { // and was not deleted meanwhile
                 found.add(snapshot);
@@ -198,9 +206,16 @@ public final class SnapshotFiles {
 
     /// The directories of a table's complete snapshots. Files that an operator has put beside them are ignored.
     public List<Path> directories(Path tableDirectory) throws IOException {
+        return directories(tableDirectory, _ -> true);
+    }
+
+    private List<Path> directories(Path tableDirectory, Predicate<String> isTag)
+            throws IOException {
         List<Path> found = new ArrayList<>();
         for (Path path : files.entries(tableDirectory.resolve(DIRECTORY))) {
-            if (!isUnfinished(path) && files.isDirectory(path)) {
+            if (isTag.test(String.valueOf(path.getFileName()))
+                    && !isUnfinished(path)
+                    && files.isDirectory(path)) {
                 found.add(path);
             }
         }

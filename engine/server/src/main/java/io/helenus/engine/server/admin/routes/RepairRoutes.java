@@ -182,14 +182,11 @@ public record RepairRoutes(
     }
 
     private Json status(AdminRequest request) {
+        List<TableSchema> selected = selected(request).stream().distinct().toList();
         Set<String> names =
-                selected(request).stream().map(TableSchema::toString).collect(Collectors.toSet());
+                selected.stream().map(TableSchema::toString).collect(Collectors.toSet());
         boolean isAll = request.text("keyspace").isEmpty();
-        List<Json> statuses =
-                repair.status().stream()
-                        .filter(table -> names.contains(table.keyspace() + "." + table.table()))
-                        .map(RepairRoutes::json)
-                        .toList();
+        List<Json> statuses = repair.status(selected).stream().map(RepairRoutes::json).toList();
         List<Json> jobs =
                 repair.jobs().stream()
                         .filter(job -> isAll || job.tables().stream().anyMatch(names::contains))

@@ -186,11 +186,12 @@ public record SnapshotRoutes(
         Instant madeBefore = madeBefore(request, tag);
         int deleted =
                 storage.snapshots()
-                        .delete(snapshot ->
-                                (all || snapshot.tag().equals(tag))
-                                        && (keyspaces.isEmpty()
-                                                || keyspaces.contains(snapshot.keyspace()))
-                                        && isBefore(snapshot.createdAt(), madeBefore));
+                        .delete(
+                                each -> all || each.equals(tag),
+                                snapshot ->
+                                        (keyspaces.isEmpty()
+                                                        || keyspaces.contains(snapshot.keyspace()))
+                                                && isBefore(snapshot.createdAt(), madeBefore));
         return Json.object().put("deleted", deleted);
     }
 

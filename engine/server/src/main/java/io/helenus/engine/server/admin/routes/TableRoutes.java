@@ -15,6 +15,7 @@ import io.helenus.engine.util.metrics.Measure;
 import io.helenus.engine.util.metrics.NodeMetrics;
 import io.helenus.sstable.file.SSTableMetadata;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -66,7 +67,13 @@ public record TableRoutes(
         if (names.isEmpty()) {
             chosen.addAll(tables.of(request));
         }
-        Map<String, Long> inSnapshots = storage.snapshots().ownBytes();
+        boolean isAll = names.isEmpty() && request.text("keyspace").isEmpty();
+        Map<Path, Long> inSnapshots =
+                isAll
+                        ? storage.snapshots().ownBytes()
+                        : storage.snapshots()
+                                .ownBytes(
+                                        chosen.stream().map(TableSelection.Stored::store).toList());
         Map<String, List<Json>> byKeyspace = new LinkedHashMap<>();
         for (TableSelection.Stored table : chosen) {
             byKeyspace
@@ -82,7 +89,7 @@ public record TableRoutes(
                 .put("keyspaces", new Json.Items(keyspaces));
     }
 
-    private Json statistics(TableSelection.Stored stored, Map<String, Long> inSnapshots) {
+    private Json statistics(TableSelection.Stored stored, Map<Path, Long> inSnapshots) {
         TableStore table = stored.store();
         long bytes = 0;
         long largest = 0;
@@ -113,7 +120,7 @@ public record TableRoutes(
                                 table.sstables().stream().mapToLong(SSTable::localBytes).sum())
                         .put(
                                 "space_used_by_snapshots",
-                                inSnapshots.getOrDefault(table.name().toString(), 0L))
+                                inSnapshots.getOrDefault(table.directory(), 0L))
                         .put("live_data_estimate", space.liveBytes())
                         .put("dead_data_estimate", space.deadBytes())
                         .put("memtable_data_size", table.memtableBytes())
