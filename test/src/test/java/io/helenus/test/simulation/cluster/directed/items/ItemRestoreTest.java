@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.helenus.engine.cluster.messaging.Verb;
 import io.helenus.engine.dynamodb.api.Input;
+import io.helenus.test.simulation.cluster.bugs.KnownBug;
 import io.helenus.test.simulation.cluster.directed.Directed;
 import io.helenus.test.simulation.cluster.directed.Script;
 import io.helenus.test.simulation.machine.disk.Disk;
+import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -93,6 +96,22 @@ final class ItemRestoreTest {
         // item.
         long once = 3L * 2 * 4 * key.length() * ITEMS;
         assertThat(sent.get()).isBetween(once / 2, once * 3 / 2);
+    }
+
+    @Test
+    @Tag("extended")
+    void updatingIndexesForEachCopySendsMore() throws IOException {
+        Directed.assertExposes(
+                KnownBug.of(
+                        "a restore updates views for each copy of a row",
+                        0,
+                        "",
+                        "replication/view/ViewChanges.java",
+                        "isLarge(written) || base.isBeingRestored()",
+                        "isLarge(written)"),
+                "to be between",
+                getClass(),
+                "theCopiesOfAnItemCauseNoFurtherIndexUpdates");
     }
 
     @Test

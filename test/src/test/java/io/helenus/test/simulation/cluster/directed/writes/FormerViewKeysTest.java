@@ -10,8 +10,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.util.json.Json;
 import io.helenus.test.simulation.cluster.SimulatedNode;
+import io.helenus.test.simulation.cluster.bugs.KnownBug;
 import io.helenus.test.simulation.cluster.directed.Directed;
 import io.helenus.test.simulation.cluster.directed.Script;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HexFormat;
@@ -137,6 +139,22 @@ final class FormerViewKeysTest {
 
         assertThat(script.execute(late, ONE, "SELECT m[1] FROM by_g WHERE g = 1"))
                 .hasToString("[[1]]");
+    }
+
+    @Test
+    @Tag("extended")
+    void ignoringOtherSSTablesLosesValues() throws IOException {
+        Directed.assertExposes(
+                KnownBug.of(
+                        "a compaction ignores the markers outside its input",
+                        0,
+                        "",
+                        "compaction/merge/OverlapMarkers.java",
+                        "cell.timestamp() <= timestamp",
+                        "true"),
+                "[[null]]",
+                getClass(),
+                "aCompactionKeepsTheValuesOfARowThatHasReturnedInAnotherSSTable");
     }
 
     @ParameterizedTest
