@@ -27,7 +27,8 @@
 ///    of its tombstones, and all nodes refuse statements on it, unless the restore is a merge that leaves it in service.
 /// 3. Each node writes the rows of its natural and pending ranges to its own replica, with the original timestamps.
 ///    Storage merges them, so the order does not matter and writing a part twice changes nothing. The writes go through
-///    the commit log, so they update indexes and views and are themselves archived.
+///    the commit log, so they update indexes and views and are themselves archived. The source has a row once for each
+///    of its replicas. Only a copy that changes the stored row updates the views, and it updates all their replicas.
 /// 4. Each node fsyncs and commits its *share*, a checkpoint with a hash of its ranges, periodically and at the end. It
 ///    resumes there after a restart. A ring change invalidates the shares of the nodes whose ranges it changes, and those
 ///    nodes restore what they have gained.
