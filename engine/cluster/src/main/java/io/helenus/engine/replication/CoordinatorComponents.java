@@ -245,6 +245,7 @@ public final class CoordinatorComponents {
                 storage,
                 barrier,
                 changeOrder,
+                baseTables,
                 paxosCopies::incrementAndGet);
     }
 

@@ -139,6 +139,7 @@ final class NodePeers implements NodeService {
                         fence,
                         List.copyOf(allListeners));
         moves.fetcher().compareWith(repairs::pull);
+        moves.fetcher().reportBuiltViewsWith(viewBuilds::builtHere);
         moves.fetcher().checkVerificationWith(repairs::compareVerification);
         driveReplicationChanges(node, moves);
         isAlone = !agreed.hasOthers();

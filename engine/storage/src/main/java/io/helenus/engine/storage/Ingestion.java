@@ -20,6 +20,8 @@ public final class Ingestion {
         IMPORTED_ROWS,
         /// Files that another replica has streamed.
         REPLICA,
+        /// Such files of a base table, whose view updates exist.
+        HANDOVER,
         /// The intact part of one of the table's own files.
         SALVAGE
     }

@@ -77,7 +77,7 @@ public final class StorageLog implements StorageListener, MetricSource {
     public void onIngested(Ingestion.Origin origin, long bytes) {
         AtomicLong counter =
                 switch (origin) {
-                    case REPLICA -> streamedBytes;
+                    case REPLICA, HANDOVER -> streamedBytes;
                     case IMPORT, IMPORTED_ROWS -> importedBytes;
                     case SALVAGE -> salvagedBytes;
                 };

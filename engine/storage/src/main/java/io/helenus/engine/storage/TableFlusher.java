@@ -4,6 +4,12 @@ import io.helenus.engine.storage.lifecycle.Tracker;
 import io.helenus.engine.storage.lifecycle.View;
 import io.helenus.engine.storage.manifest.ManifestEdit;
 import io.helenus.engine.storage.memtable.CountedMemtable;
+import io.helenus.engine.storage.memtable.Memtable;
+import io.helenus.engine.storage.memtable.MemtableCursor;
+import io.helenus.engine.storage.read.TokenKeys;
+import io.helenus.gossip.ring.RangeSet;
+import io.helenus.gossip.ring.TokenRange;
+import io.helenus.sstable.model.RowCursor;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
@@ -181,6 +187,42 @@ public final class TableFlusher {
             }
         }
         return false;
+    }
+
+    /// Whether a flush could add rows of some token ranges to the SSTables.
+    public boolean mayHaveUnflushed(RangeSet ranges) {
+        MemtableCursor cursor = new MemtableCursor(engine.resources().readers());
+        try (ReadContext context = engine.newReadContext();
+                ReadView pinned = table.read(context)) {
+            for (CountedMemtable each : pinned.view().memtables) {
+                Memtable memtable = each.memtable();
+                if (!memtable.group().isIdle()
+                        || ranges.ranges().stream()
+                                .anyMatch(range -> hasItem(memtable, range, cursor))) {
+                    return true;
+                }
+            }
+            return false;
+        } finally {
+            cursor.unregister();
+        }
+    }
+
+    private static boolean hasItem(Memtable memtable, TokenRange range, MemtableCursor cursor) {
+        byte[] start = TokenKeys.start(range);
+        byte[] end = TokenKeys.end(range);
+        try (RowCursor items =
+                cursor.open(
+                        memtable,
+                        start,
+                        0,
+                        start.length,
+                        end == null ? start : end,
+                        0,
+                        end == null ? -1 : end.length,
+                        false)) {
+            return items.next() != RowCursor.Kind.END;
+        }
     }
 
     public boolean isTruncating() {

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// Arranges the files that one transfer adds to a table in sorted runs like those of its sources. Compaction then counts a run
+/// Arranges the files that one operation adds to a table in sorted runs like those of its sources. Compaction then counts a run
 /// as one SSTable, and does not merge files that are already disjoint. Thread-safe.
 ///
 /// Each file joins the first run that has a gap for it, the densest file first. So the largest run of every source continues

@@ -197,7 +197,8 @@ public final class IncomingSSTables implements AutoCloseable {
         return partitions;
     }
 
-    private boolean isOutdated() {
+    /// Whether the files may predate a truncation.
+    boolean isOutdated() {
         return table.hasEnded(incarnation)
                 || table.isTruncatedWithin(table.engine().nanoTime() - startNanos);
     }

@@ -128,14 +128,18 @@ public final class RangeFetch implements AutoCloseable {
         } finally {
             // Purging resumes, so unfinished tables need a new flush on their sources.
             fetches.forEach((key, fetch) -> {
-                fetch.table().coverage().endReceiving();
-                transfer.runsOf(fetch.table()).release();
+                endReceiving(fetch.table());
                 if (fetch.isDone()) {
                     completed.put(key, fetch);
                 }
             });
             fetches.clear();
         }
+    }
+
+    private void endReceiving(TableStore table) {
+        table.coverage().endReceiving();
+        transfers.openRuns().release(table);
     }
 
     /// @return null if it has succeeded
@@ -174,11 +178,7 @@ public final class RangeFetch implements AutoCloseable {
         fetchTables(tables);
         session.makeDurable();
         recordStreamed(tables);
-        boolean hasViews =
-                parts.stream()
-                        .flatMap(part -> part.group().tables().stream())
-                        .anyMatch(TableSchema::isView);
-        if (hasViews && transfer.partitions() > 0) {
+        if (transfer.hasViewUpdates()) {
             session.makeViewUpdatesDurable();
         }
     }
@@ -293,12 +293,12 @@ public final class RangeFetch implements AutoCloseable {
         TableFetch fetch = completed.getOrDefault(key, fetches.get(key));
         if (fetch == null || fetch.table() != table) {
             table.coverage().beginReceiving();
-            transfer.runsOf(table).hold();
+            transfer.continueRuns(table, transfers.openRuns().acquire(table));
             fetch = new TableFetch(transfers, transfer, table, assigned.source(), assigned.parts());
             completed.remove(key);
             TableFetch ofDroppedTable = fetches.put(key, fetch);
             if (ofDroppedTable != null) {
-                ofDroppedTable.table().coverage().endReceiving();
+                endReceiving(ofDroppedTable.table());
             }
         }
         return fetch;

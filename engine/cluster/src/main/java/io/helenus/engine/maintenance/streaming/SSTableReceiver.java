@@ -95,6 +95,17 @@ public final class SSTableReceiver {
     /// @param acceptsIncomplete whether to take what is left on a source that has discarded an SSTable of the ranges
     public void receive(List<SizedRange> segment, boolean acceptsIncomplete, ColdMode cold)
             throws TransferException {
+        boolean _ = receive(segment, acceptsIncomplete, cold, null);
+    }
+
+    /// @param base null if the table has no views, or if they are to be built again
+    /// @return false if nothing was added, because the views need the rows to take the write path
+    boolean receive(
+            List<SizedRange> segment,
+            boolean acceptsIncomplete,
+            ColdMode cold,
+            @Nullable BaseTableFiles base)
+            throws TransferException {
         long estimate = SizedRange.bytes(segment);
         transfers.requireDiskSpace(table, cold == ColdMode.LOCAL ? estimate : diskBytes(segment));
         SegmentProgress progress = new SegmentProgress(transfer, estimate);
@@ -108,6 +119,9 @@ public final class SSTableReceiver {
                     transfer.runsOf(table).place(formsRuns() ? opened.offers() : List.of())) {
                 try {
                     awaitSchema(response.epoch());
+                    if (base != null && !base.areViewsCovered(opened.builtViews())) {
+                        return false;
+                    }
                     new SegmentFiles(opened, placement, incoming, progress, cold, estimate)
                             .receive();
                 } finally {
@@ -115,10 +129,15 @@ public final class SSTableReceiver {
                 }
                 transfer.requireWanted();
                 transfer.requireCurrentPlan();
-                transfer.wrote(incoming.publish(Ingestion.Origin.REPLICA));
+                if (base == null) {
+                    transfer.wrote(incoming.publish(Ingestion.Origin.REPLICA));
+                } else if (!base.publish(incoming, selection.ranges(), opened.builtViews())) {
+                    return false;
+                }
                 placement.keep();
             }
             progress.complete();
+            return true;
         } catch (IOException e) {
             throw writeFailure(e);
         }

@@ -31,9 +31,11 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /// The source's side of streaming: flushes, measures and pins SSTables, and serves their blocks. Any thread.
@@ -81,6 +83,7 @@ final class SSTableSender {
     private final TransferEnvironment environment;
     private final Predicate<Endpoint> isUp;
 
+    private volatile Function<UUID, List<UUID>> builtViews = _ -> List.of();
     private final AtomicLong bytesSent = new AtomicLong();
     private final Map<Long, Session> sessions =
             new LinkedHashMap<>(); // guarded by this, as the rest
@@ -92,6 +95,10 @@ final class SSTableSender {
         this.isUp = isUp;
         this.environment = environment;
         lastSession = environment.nanoTime().getAsLong(); // no id of an earlier process
+    }
+
+    void reportBuiltViewsWith(Function<UUID, List<UUID>> views) {
+        builtViews = views;
     }
 
     void register(Messenger messenger) {
@@ -157,12 +164,14 @@ final class SSTableSender {
                         () -> new NotNowException("it does not serve table " + selection.table()));
     }
 
-    /// Every write that this node has acknowledged so far is in an SSTable when this returns, unless the request accepts
+    /// Every write that this node has acknowledged in the ranges is in an SSTable when this returns, unless the request accepts
     /// incomplete data.
     private ByteBuffer prepare(Selection selection) throws NotNowException, IOException {
         TableStore table = table(selection);
-        Throwable failure =
-                selection.acceptsIncomplete() ? null : BlockingWaiter.failureOf(table.flush());
+        boolean flushes =
+                !selection.acceptsIncomplete()
+                        && table.flusher().mayHaveUnflushed(selection.ranges());
+        Throwable failure = flushes ? BlockingWaiter.failureOf(table.flush()) : null;
         if (failure != null) {
             throw new IOException(failure.getMessage(), failure);
         }
@@ -203,7 +212,9 @@ final class SSTableSender {
             List<Long> coldBytes =
                     session.files.stream().map(file -> SizedRange.coldBytes(file.slice())).toList();
             List<OfferedFile> offers = session.files.stream().map(OutgoingFile::offer).toList();
-            return new Opened(add(session), coldBytes, isRolledBack, offers).encode();
+            List<UUID> built =
+                    builtViews.apply(selection.table()); // after the pin, to cover an import
+            return new Opened(add(session), coldBytes, isRolledBack, offers, built).encode();
         } catch (NotNowException | RuntimeException e) {
             leave(session);
             throw e;

@@ -193,28 +193,33 @@ final class TableFetch {
     }
 
     private long bytesToStore() {
+        boolean takesFiles = table.followers() == null || baseTableFiles() != null;
         return steps().stream()
                 .filter(step -> !step.hasFiles && !step.isMostlyHere)
                 .mapToLong(step ->
-                        table.followers() == null
+                        takesFiles
                                 ? receiver.diskBytes(step.segment)
                                 : SizedRange.bytes(step.segment))
                 .sum();
     }
 
+    private @Nullable BaseTableFiles baseTableFiles() {
+        return BaseTableFiles.of(transfers, transfer, table, parts);
+    }
+
     void run() throws TransferException, ReplicaSyncException {
         while (!steps().isEmpty()) {
             Step step = steps().getFirst();
-            // Rows of a base table take the write path, which merges them with the writes that this
-            // node has received meanwhile, and updates the views accordingly.
+            boolean hasViews = table.followers() != null;
+            BaseTableFiles base = hasViews ? baseTableFiles() : null;
             if (!step.hasFiles
                     && !step.isMostlyHere
-                    && table.followers() == null
+                    && (!hasViews || base != null)
                     && receivesFiles) {
                 if (halveIfTooLarge(step)) {
                     continue;
                 }
-                receiveFiles(step);
+                receiveFiles(step, base);
             }
             compare(step);
             steps().removeFirst();
@@ -238,13 +243,15 @@ final class TableFetch {
         return half > 0;
     }
 
-    private void receiveFiles(Step step) throws TransferException {
+    private void receiveFiles(Step step, @Nullable BaseTableFiles base) throws TransferException {
         long bytes = receiver.diskBytes(step.segment);
         transfers.requireSweepsAhead(bytes);
         // The check before the first segment knows neither the indexes nor the writes of clients.
         transfers.requireCapacity(table, withoutDeadData(bytes));
         try {
-            receiver.receive(step.segment, false, SSTableReceiver.ColdMode.SHARED);
+            if (!receiver.receive(step.segment, false, SSTableReceiver.ColdMode.SHARED, base)) {
+                return;
+            }
         } catch (TransferException e) {
             if (e.reason() == Reason.CORRUPT) {
                 return; // comparing rows isolates the damage and reads it from other replicas
@@ -267,7 +274,7 @@ final class TableFetch {
                 if (step.hasFiles && hasSourceFlushed) {
                     sources.remove(source);
                 }
-                ReplicaSync.Pace pace = RangeFetch.pace(transfer, progress);
+                ReplicaSync.Pace pace = pace(progress);
                 boolean differsLittle = (step.hasFiles && hasSourceFlushed) || step.isMostlyHere;
                 if (differsLittle && !ranges.isEmpty() && !sources.isEmpty()) {
                     ranges = pullSingleRows(step, part, sources, pace).ranges();
@@ -285,6 +292,16 @@ final class TableFetch {
             progress.complete();
         }
         bytesDone += estimate;
+    }
+
+    private ReplicaSync.Pace pace(SegmentProgress progress) {
+        ReplicaSync.Pace pace = RangeFetch.pace(transfer, progress);
+        return (bytes, mutations) -> {
+            if (mutations > 0 && table.followers() != null) {
+                transfer.noteViewUpdates();
+            }
+            pace.passed(bytes, mutations);
+        };
     }
 
     /// @return the ranges in which pages have to be compared instead, which also works around corrupt blocks

@@ -24,6 +24,7 @@ public final class Transfer implements AutoCloseable {
     private final String operation;
     private final RolledBackSources rolledBack;
     private volatile boolean isCancelled;
+    private volatile boolean hasViewUpdates;
     private volatile BooleanSupplier isPlanCurrent = () -> true;
     private volatile @Nullable BlockingWaiter pausing;
 
@@ -59,6 +60,20 @@ public final class Transfer implements AutoCloseable {
 
     synchronized IncomingRuns runsOf(TableStore table) {
         return runs.computeIfAbsent(table, IncomingRuns::new);
+    }
+
+    /// Makes the files of a table continue the runs of earlier transfers.
+    synchronized void continueRuns(TableStore table, IncomingRuns earlier) {
+        runs.put(table, earlier);
+    }
+
+    void noteViewUpdates() {
+        hasViewUpdates = true;
+    }
+
+    /// Whether it has written rows to a table with materialized views.
+    boolean hasViewUpdates() {
+        return hasViewUpdates;
     }
 
     /// Starts an attempt, and with it a new estimate of the remaining time.

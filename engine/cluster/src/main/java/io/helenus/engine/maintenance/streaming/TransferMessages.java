@@ -78,8 +78,13 @@ final class TransferMessages {
     /// @param coldBytes for each file, its [SizedRange#coldBytes]
     /// @param isRolledBack whether the source may lack writes that it has acknowledged
     /// @param offers one for each file
+    /// @param builtViews of the table, which have the updates of all rows in the files
     record Opened(
-            long session, List<Long> coldBytes, boolean isRolledBack, List<OfferedFile> offers) {
+            long session,
+            List<Long> coldBytes,
+            boolean isRolledBack,
+            List<OfferedFile> offers,
+            List<UUID> builtViews) {
         int files() {
             return coldBytes.size();
         }
@@ -94,6 +99,8 @@ final class TransferMessages {
             coldBytes.forEach(out::writeLong);
             out.writeByte(isRolledBack ? 1 : 0);
             offers.forEach(offer -> encodeOffer(offer, out));
+            out.writeInt(builtViews.size());
+            builtViews.forEach(view -> Binary.writeUuid(out, view));
             return Binary.wrap(out);
         }
 
@@ -110,7 +117,11 @@ final class TransferMessages {
             for (int i = 0; i < files; i++) {
                 offers.add(decodeOffer(in));
             }
-            return new Opened(session, coldBytes, isRolledBack, offers);
+            List<UUID> builtViews = new ArrayList<>(); // release 1.3 sends none
+            for (int i = in.hasRemaining() ? count(in, 2 * Long.BYTES) : 0; i > 0; i--) {
+                builtViews.add(Binary.readUuid(in));
+            }
+            return new Opened(session, coldBytes, isRolledBack, offers, builtViews);
         }
     }
 

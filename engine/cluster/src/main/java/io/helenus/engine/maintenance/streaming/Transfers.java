@@ -31,6 +31,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// The entry point to a node's streaming: starts transfers to this node, serves those of other nodes, and reports the
@@ -49,6 +50,7 @@ public final class Transfers implements AutoCloseable {
     private final ReplicaSync sync;
     private final Throttle throttle;
     private final SSTableSender sender;
+    private final OpenRuns openRuns;
     private final ByteBudget readAhead;
     private final Semaphore extraComparisons;
     private final List<Transfer> running = new CopyOnWriteArrayList<>();
@@ -70,6 +72,8 @@ public final class Transfers implements AutoCloseable {
         readAhead = new ByteBudget(environment.limits().readAheadBytes());
         extraComparisons = new Semaphore(environment.limits().extraComparisons());
         sender = new SSTableSender(environment, this::isUp);
+        openRuns = new OpenRuns(environment);
+        environment.cluster().addListener((_, after) -> openRuns.clusterChanged(after));
         messenger = environment.messenger();
         sender.register(messenger);
         messenger.register(
@@ -85,6 +89,17 @@ public final class Transfers implements AutoCloseable {
 
     public void checkVerificationWith(VerificationCheck check) {
         verification = check;
+    }
+
+    /// Without this, other nodes stream the base tables of views from this one as rows.
+    ///
+    /// @param builtViews the ids of a base table's views that have the updates of all its local rows
+    public void reportBuiltViewsWith(Function<UUID, List<UUID>> builtViews) {
+        sender.reportBuiltViewsWith(builtViews);
+    }
+
+    OpenRuns openRuns() {
+        return openRuns;
     }
 
     /// According to gossip.

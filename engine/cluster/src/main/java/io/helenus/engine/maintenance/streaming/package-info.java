@@ -13,7 +13,9 @@
 /// | `SSTableReceiver`, `SSTableSender` | the two sides of the protocol; `TransferMessages` has its payloads |
 /// | `OutgoingFile`, `OfferedFile` | one file of a segment on its source, and its description for the receiver |
 /// | `FileReceiver`, `SourceRequest`, `RequestWindow` | receive one file, with as many requests ahead as the link needs |
-/// | `IncomingRuns` | groups received files into sorted runs, which are not merged until the fetch ends |
+/// | `IncomingRuns` | groups received files into sorted runs, which are not merged while they grow |
+/// | `OpenRuns` | continues these runs through all steps of a topology change |
+/// | `BaseTableFiles` | adds files to a table with materialized views |
 /// | `SSTableSlice`, `IncomingSSTables` | read blocks of an SSTable, and build and publish SSTables from them |
 /// | `Transfer`, `SegmentProgress`, `TransferProgress`, `Stall` | progress, throttling and cancellation |
 /// | `SizedRange`, `SegmentBoundaries` | range sizes and segments |
@@ -25,7 +27,7 @@
 ///
 /// 1. It copies the Paxos state as rows ([io.helenus.engine.replication.sync.ReplicaSync]), and the clocks and holds of change
 ///    feeds ([io.helenus.engine.replication.changefeed.horizon]). It stops purging tombstones.
-/// 2. Each source flushes and reports the size of each range. The receiver checks its free disk space.
+/// 2. Each source flushes if its memtables have rows of the ranges, and reports the size of each range. The receiver checks its free disk space.
 /// 3. The ranges are grouped into *segments* of about a sixteenth of the source's total, from 32 MiB to 32 GiB, which end
 ///    between files where possible. For each segment the source pins its SSTables, and the receiver pulls several at a time,
 ///    in chunks of 256 to 960 KiB. No two source SSTables are
@@ -48,10 +50,24 @@
 /// | case | reason |
 /// |---|---|
 /// | the receiver's SSTables have at least half of the source's bytes in a range | this resumes a transfer after a restart, without stored state |
-/// | the table has materialized views | the write path computes the view updates; the views themselves come as files |
+/// | the table has materialized views, in some operations | see below |
 /// | the source has a corrupt or discarded SSTable | the comparison reads the affected rows from other replicas |
 /// | the source cannot flush, as with a full disk | its SSTables lack the latest writes; with cold storage they come first all the same |
 /// | the source's internode version is below 4 | it cannot send files |
+///
+/// # Materialized views
+///
+/// A view moves as files like any table. So does its base table, if the view updates of its rows exist:
+///
+/// | case | base table |
+/// |---|---|
+/// | join, decommission, move | files: the source has computed the updates |
+/// | replacement, removal | files: the views are repaired afterwards, which also covers the updates that the dead node has not sent |
+/// | rebuild, replication change | rows: the new view replicas may have missed updates that were in flight |
+/// | the source has not built a view yet, or the feature level is below 10 | rows |
+///
+/// The receiver has computed the updates of its own writes without the rows in the files.
+/// [io.helenus.engine.replication.view.update.IncomingBaseRows] corrects those before the files enter the table, so a crash needs no recovery.
 ///
 /// # Truncation and schema changes
 ///
@@ -79,6 +95,7 @@
 /// | response of `STREAM_PREPARE` | for each range, i64 least size of a segment that ends with it |
 /// | request of `STREAM_OPEN` | u8 1, without which release 1.3 omits the offers of the next row; `STREAM_PREPARE` has it too |
 /// | its response | for each file: range · i64 bytes · u8 1 if whole · i32 CRC32C · u8 level · i64 bytes of its stub, or 0 · list of components (`bytes` kind · i32 id · i64 bytes · i32 CRC32C) |
+/// | after these | list of the u128 ids of the table's views that the source has built; release 1.3 omits it |
 /// | request of `STREAM_READ` | i32 position of a component, -1 for the SSTable, -2 for its stub, -3 for the blocks of a slice from `position` on · i64 offset · i32 length; the response is only those bytes or blocks |
 ///
 /// Failure codes: 256 retry later, 257 corrupt or discarded SSTable, 258 any other error. A session ends by itself when its

@@ -15,8 +15,13 @@ import io.helenus.engine.replication.replica.protocol.ReadRequest;
 import io.helenus.engine.replication.request.BlockingWaiter;
 import io.helenus.engine.replication.request.ReplicaClient;
 import io.helenus.engine.replication.sync.ReplicaSyncException.Reason;
+import io.helenus.engine.replication.view.update.BaseTableWriter;
+import io.helenus.engine.replication.view.update.IncomingBaseRows;
 import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.storage.StorageEngine;
+import io.helenus.engine.storage.TableStore;
+import io.helenus.gossip.ring.RangeSet;
 import io.helenus.gossip.ring.TokenRange;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowCursor;
@@ -28,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -74,6 +80,7 @@ public final class ReplicaSync {
     private final StorageEngine storage;
     private final DurabilityBarrier barrier;
     private final ChangeOrder changeOrder;
+    private final BaseTableWriter baseTables;
     private final Runnable onPaxosCopied;
 
     public ReplicaSync(
@@ -82,7 +89,9 @@ public final class ReplicaSync {
             StorageEngine storage,
             DurabilityBarrier barrier,
             ChangeOrder changeOrder,
+            BaseTableWriter baseTables,
             Runnable onPaxosCopied) {
+        this.baseTables = baseTables;
         this.onPaxosCopied = onPaxosCopied;
         this.calls = calls;
         this.replicas = replicas;
@@ -113,6 +122,12 @@ public final class ReplicaSync {
     public RowExchange exchange(
             UUID table, List<ReplicaNode> nodes, List<ReplicaNode> sources, List<KeyRange> ranges) {
         return new RowExchange(this, calls, storage, table, nodes, sources, ranges);
+    }
+
+    /// See [BaseTableWriter#incoming].
+    public IncomingBaseRows incomingBaseRows(
+            TableStore table, RangeSet ranges, List<SSTable> files, BooleanSupplier isObsolete) {
+        return baseTables.incoming(table, ranges, files, isObsolete);
     }
 
     /// See [SyncSession#makeViewUpdatesDurable].

@@ -53,6 +53,9 @@ final class RecoverySweep {
     /// Less than the shortest TTL of Paxos state.
     private static final long SCAN_NANOS = TimeUnit.HOURS.toNanos(1);
 
+    /// A topology change alters the placement at each of its steps. The scans for these take at most this fraction of the time.
+    private static final int SCAN_TIME_DIVISOR = 20;
+
     /// A register that is not settled on this replica.
     ///
     /// @param holders in the committed and the accepted value
@@ -75,6 +78,7 @@ final class RecoverySweep {
     private volatile long scannedPlacement = -1;
     private volatile long placementToScan;
     private volatile long scannedNanos;
+    private volatile long restNanos; // after the last scan
     private volatile long scannedEpoch = -1;
     private volatile boolean isUseNoted;
     private volatile long loggedNanos;
@@ -148,9 +152,11 @@ final class RecoverySweep {
         }
         long placement = services.environment().replicas().version();
         boolean isRequested = epochToScan.get() > scannedEpoch;
+        long sinceScan = services.nanoTime() - scannedNanos;
         if (isRequested
-                || placement != scannedPlacement
-                || services.nanoTime() - scannedNanos > SCAN_NANOS) {
+                || scannedPlacement < 0
+                || (placement != scannedPlacement && sinceScan >= restNanos)
+                || sinceScan > SCAN_NANOS) {
             if (isRequested || hasUsedRegisters() || hasTransactionalTable()) {
                 placementToScan = placement;
                 scanning.runIfIdle();
@@ -186,10 +192,12 @@ final class RecoverySweep {
     private void scan(TableStore paxos) {
         long placement = placementToScan;
         long epoch = epochToScan.get();
+        long beganNanos = services.nanoTime();
         noteUse();
         try (LocalRegisters registers = open(paxos)) {
             registers.watchUnsettled(watchList);
         }
+        restNanos = SCAN_TIME_DIVISOR * (services.nanoTime() - beganNanos);
         scanned(placement);
         scannedEpoch = epoch;
     }

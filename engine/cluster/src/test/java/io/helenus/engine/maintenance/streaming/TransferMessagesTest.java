@@ -51,9 +51,9 @@ final class TransferMessagesTest {
 
     @Test
     void opened() {
-        Opened empty = new Opened(5, List.of(), true, List.of());
+        Opened empty = new Opened(5, List.of(), true, List.of(), List.of());
         assertThat(empty.encode())
-                .isEqualTo(bytes("0000000000000005 00000000 7fffffffffffffff 01"));
+                .isEqualTo(bytes("0000000000000005 00000000 7fffffffffffffff 01 00000000"));
         assertThat(Opened.decode(empty.encode())).isEqualTo(empty);
 
         OfferedFile offer =
@@ -65,9 +65,13 @@ final class TransferMessagesTest {
                         8,
                         9,
                         List.of(new Component("index", 5, 6, 7)));
-        Opened offering = new Opened(5, List.of(7L), true, List.of(offer));
-        assertThat(offering.encode()).isEqualTo(bytes(OPENED + OFFER));
-        assertThat(Opened.decode(bytes(OPENED + OFFER))).isEqualTo(offering);
+        Opened offering = new Opened(5, List.of(7L), true, List.of(offer), List.of(new UUID(1, 2)));
+        String views = "00000001 0000000000000001 0000000000000002";
+        assertThat(offering.encode()).isEqualTo(bytes(OPENED + OFFER + views));
+        assertThat(Opened.decode(bytes(OPENED + OFFER + views))).isEqualTo(offering);
+        assertThat(Opened.decode(bytes(OPENED + OFFER)))
+                .as("of release 1.3")
+                .isEqualTo(new Opened(5, List.of(7L), true, List.of(offer), List.of()));
     }
 
     @Test

@@ -55,7 +55,7 @@ public final class NodeFollowUps implements NodeService {
             case IMPORT -> withLoadEvent(table, views.beforeIngestion(table));
             case IMPORTED_ROWS -> withLoadEvent(table, _ -> {}); // the write path updates the views
             case REPLICA -> views.beforeIngestion(table); // the feed has their changes
-            case SALVAGE -> _ -> {};
+            case HANDOVER, SALVAGE -> _ -> {};
         };
     }
 

@@ -43,6 +43,13 @@ public final class WriteGroup {
         }
     }
 
+    /// Whether no write is in flight. A write that enters and leaves on two threads during a sum can cancel out another, so
+    /// it sums twice.
+    public boolean isIdle() {
+        long first = ThreadStripes.sum(inside);
+        return first == 0 && ThreadStripes.sum(inside) == 0;
+    }
+
     /// Lets nobody enter any more. Once.
     ///
     /// @param task runs once all have left, on the last one's thread or within this call: it must only

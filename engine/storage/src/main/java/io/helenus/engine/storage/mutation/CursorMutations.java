@@ -31,6 +31,37 @@ public final class CursorMutations {
 
     /// @param rows a forward cursor over whole partitions
     public void encode(RowCursor rows) throws IOException {
+        addItems(rows);
+        endMutation();
+    }
+
+    /// The same for a cursor over the keys `[from, to)` of one partition. Deletions are cut to these bounds.
+    public void encodeSlice(RowCursor rows, byte[] from, byte[] to) throws IOException {
+        int prefix = RowKeys.partitionLength(from, 0);
+        deletionStart.clear().writeBytes(from, prefix, from.length - prefix);
+        addItems(rows);
+        if (rows.beforeTimestamp() != RowCursor.NO_DELETION) {
+            endDeletion(rows, mutationFor(to, 0, prefix), to, prefix, to.length - prefix);
+        }
+        endMutation();
+    }
+
+    private void endDeletion(
+            RowCursor rows, MutationWriter to, byte[] key, int position, int length) {
+        if (RowKeys.compare(key, position, length, deletionStart) > 0) {
+            to.rangeDeletion(
+                    deletionStart.array(),
+                    0,
+                    deletionStart.length(),
+                    key,
+                    position,
+                    length,
+                    rows.beforeTimestamp(),
+                    rows.beforeDeletionTime());
+        }
+    }
+
+    private void addItems(RowCursor rows) throws IOException {
         for (Kind kind = rows.next(); kind != Kind.END; kind = rows.next()) {
             byte[] key = rows.keyArray();
             int offset = rows.keyOffset();
@@ -52,19 +83,10 @@ public final class CursorMutations {
                 continue;
             }
             if (rows.beforeTimestamp() != RowCursor.NO_DELETION) {
-                to.rangeDeletion(
-                        deletionStart.array(),
-                        0,
-                        deletionStart.length(),
-                        key,
-                        position,
-                        length,
-                        rows.beforeTimestamp(),
-                        rows.beforeDeletionTime());
+                endDeletion(rows, to, key, position, length);
             }
             deletionStart.clear().writeBytes(key, position, length);
         }
-        endMutation();
     }
 
     private MutationWriter mutationFor(byte[] key, int offset, int prefix) throws IOException {

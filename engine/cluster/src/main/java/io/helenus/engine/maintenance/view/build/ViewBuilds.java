@@ -258,6 +258,14 @@ public final class ViewBuilds implements AutoCloseable {
         return isAny;
     }
 
+    /// The views of a table that have the updates of all its local rows.
+    public synchronized List<UUID> builtViewsOf(UUID base) {
+        return all.values().stream()
+                .filter(each -> each.isOf(base) && each.isBuilt() && !importing.contains(base))
+                .map(each -> each.view().id())
+                .toList();
+    }
+
     /// Of all views, by keyspace and name.
     public synchronized List<Progress> progress() {
         return List.copyOf(all.values());

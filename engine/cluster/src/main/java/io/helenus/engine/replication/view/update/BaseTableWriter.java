@@ -15,6 +15,7 @@ import io.helenus.engine.replication.view.update.ViewUpdateSender.Sending;
 import io.helenus.engine.schema.system.SystemSchema;
 import io.helenus.engine.storage.AttachedViews;
 import io.helenus.engine.storage.ReadContext;
+import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.WriteBatch;
@@ -24,6 +25,7 @@ import io.helenus.engine.storage.mutation.WriteCallback;
 import io.helenus.engine.storage.write.Durability;
 import io.helenus.engine.util.clock.WallClock;
 import io.helenus.engine.util.threads.StripedPool;
+import io.helenus.gossip.ring.RangeSet;
 import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RestartException;
@@ -37,7 +39,9 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -62,6 +66,7 @@ public final class BaseTableWriter implements ViewMaintenance {
     private final Executor executor;
     private final WallClock wallMicros;
     private final StripedPool<ReadContext> idle = new StripedPool<>();
+    private final List<IncomingBaseRows> recording = new CopyOnWriteArrayList<>();
     private LargeBaseWrite.Place place; // set before the first write
 
     /// [#passTo] has to be called before the first write.
@@ -222,6 +227,34 @@ public final class BaseTableWriter implements ViewMaintenance {
         }
     }
 
+    /// Begins to prepare a table for SSTables of another replica.
+    ///
+    /// @param files have nothing outside the ranges, and stay open until the result is closed
+    /// @param isObsolete whether their rows must not be written any more
+    public IncomingBaseRows incoming(
+            TableStore table, RangeSet ranges, List<SSTable> files, BooleanSupplier isObsolete) {
+        IncomingBaseRows rows = new IncomingBaseRows(this, table, ranges, files, isObsolete);
+        recording.add(rows);
+        return rows;
+    }
+
+    void stopRecording(IncomingBaseRows rows) {
+        recording.remove(rows);
+    }
+
+    PartitionLocks locks() {
+        return queues;
+    }
+
+    /// For a caller that holds the partition locks, and may block.
+    CompletionStage<Void> writeDurably(WriteBatch batch) {
+        CompletableFuture<Void> done = new CompletableFuture<>();
+        WriteCallback end =
+                WriteCallback.of(() -> done.complete(null), done::completeExceptionally);
+        writeLocked(batch, Durability.DURABLE, end, end::failed);
+        return done;
+    }
+
     /// Releases the partition locks when the write ends.
     record InTurn(Turn turn, WriteCallback callback) implements WriteCallback {
         @Override
@@ -367,6 +400,9 @@ public final class BaseTableWriter implements ViewMaintenance {
     ///
     /// @param all gets the batch, and who was asked
     private List<AttachedViews.Changes> begin(WriteBatch batch, WriteBatch all) {
+        if (!recording.isEmpty()) {
+            recording.forEach(each -> each.noteWrite(batch));
+        }
         Set<TableStore> tables = new LinkedHashSet<>();
         for (int i = 0; i < batch.count(); i++) {
             all.add(batch.table(i), batch.array(i), batch.offset(i), batch.length(i));

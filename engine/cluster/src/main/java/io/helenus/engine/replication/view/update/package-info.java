@@ -8,6 +8,7 @@
 /// | `LargeBaseWrite` | a base write whose view updates exceed one commit log record |
 /// | `ViewUpdateWriter` | writes large view updates part by part |
 /// | `ViewUpdateSplitter` | splits one large update, and repeats its markers in each piece |
+/// | `IncomingBaseRows`, `RowSpans` | update the views where streamed SSTables meet the rows that this node already has |
 /// | `ViewWriteLimit` | refuses a client's write that is too large together with its view updates |
 ///
 /// Each base replica computes the view updates itself, for writes of every origin: clients, hints, read repair and batchlog

@@ -155,6 +155,11 @@ public final class ViewBuildStatus {
         firstEpochs = epochs;
     }
 
+    /// See [ViewBuilds#builtViewsOf].
+    public List<UUID> builtHere(UUID base) {
+        return builds.builtViewsOf(base);
+    }
+
     /// Whether a quorum read of a view finds all its rows, in every data centre.
     public boolean isComplete(TableSchema view) {
         return builders(view).isEmpty();
