@@ -3,6 +3,7 @@ package io.helenus.engine.compaction;
 import io.helenus.engine.compaction.output.CompactionOutput;
 import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.storage.read.TokenKeys;
+import io.helenus.engine.storage.read.TokenSplits;
 import io.helenus.engine.storage.verification.VerifiedRange;
 import io.helenus.gossip.ring.RangeSet;
 import io.helenus.gossip.ring.TokenRange;
@@ -10,9 +11,12 @@ import io.helenus.sstable.file.BlockExporter;
 import io.helenus.sstable.file.SSTableCursor;
 import io.helenus.sstable.model.ByteWriter;
 import java.io.IOException;
+import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.List;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /// Copies the owned token ranges of one SSTable to a compaction's output. Blocks stay compressed, only those at the edges
@@ -20,17 +24,27 @@ import org.jspecify.annotations.Nullable;
 final class CleanupCopy implements AutoCloseable {
     private final SSTable file;
     private final List<TokenRange> owned;
-    private final BlockExporter blocks;
+    private final Deque<List<TokenRange>> pieces = new ArrayDeque<>(); // the files left to write
     private final ByteWriter chunk = new ByteWriter();
-    private int range;
+    private BlockExporter blocks;
+    private int range; // of the first piece
     private byte @Nullable [] position; // null at the start of a range
 
     /// @param owned ascending; each overlaps the file's tokens
-    CleanupCopy(SSTable file, List<TokenRange> owned) {
+    /// @param cuts an output file ends before each of these tokens
+    CleanupCopy(SSTable file, List<TokenRange> owned, List<Long> cuts) {
         assert owned.stream().noneMatch(TokenRange::wraps) : owned;
         this.file = file;
         this.owned = owned;
-        blocks = new BlockExporter(file.reader(), file.table().settings().sstable());
+        RangeSet all = new RangeSet(owned);
+        for (TokenRange slice : TokenSplits.between(new TreeSet<>(cuts))) {
+            pieces.add(all.intersect(RangeSet.of(slice)).ranges());
+        }
+        blocks = newExporter(file);
+    }
+
+    private static BlockExporter newExporter(SSTable file) {
+        return new BlockExporter(file.reader(), file.table().settings().sstable());
     }
 
     /// With several tokens per node, a file spans foreign ranges even if it has no rows in them.
@@ -67,8 +81,9 @@ final class CleanupCopy implements AutoCloseable {
     /// @return whether the copy is complete
     boolean step(CompactionOutput output, int bytes) throws IOException {
         chunk.clear();
-        while (range < owned.size() && chunk.length() < bytes) {
-            TokenRange current = owned.get(range);
+        List<TokenRange> piece = pieces.getFirst();
+        while (range < piece.size() && chunk.length() < bytes) {
+            TokenRange current = piece.get(range);
             position =
                     blocks.export(
                             position == null ? TokenKeys.start(current) : position,
@@ -82,7 +97,14 @@ final class CleanupCopy implements AutoCloseable {
         if (chunk.length() > 0) {
             output.appendBlocks(chunk, file);
         }
-        return range == owned.size();
+        if (range == piece.size()) {
+            output.endBlocks();
+            pieces.removeFirst();
+            range = 0;
+            blocks.close();
+            blocks = newExporter(file); // each file needs the dictionary and the layout
+        }
+        return pieces.isEmpty();
     }
 
     /// The tokens that the cleanup of some neighbouring files removes, as unverified ranges.

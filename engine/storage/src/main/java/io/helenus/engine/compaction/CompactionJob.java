@@ -184,7 +184,7 @@ final class CompactionJob {
     long measureOutput() {
         List<TokenRange> owned = plan.owned();
         if (owned != null) {
-            try (CleanupCopy source = new CleanupCopy(plan.files().getFirst(), owned)) {
+            try (CleanupCopy source = new CleanupCopy(plan.files().getFirst(), owned, List.of())) {
                 bytesNeeded = source.hasForeignData() ? source.estimate() : 0;
                 SSTable file = plan.files().getFirst();
                 bytesNeeded =
@@ -399,7 +399,7 @@ final class CompactionJob {
         if (owned != null) {
             Copy opened =
                     new Copy(
-                            new CleanupCopy(plan.files().getFirst(), owned),
+                            new CleanupCopy(plan.files().getFirst(), owned, plan.cut().tokens()),
                             new CompactionOutput(
                                     table,
                                     table.settings().flushed().withRepairedAt(plan.repairedAt()),
@@ -435,7 +435,7 @@ final class CompactionJob {
         memory.subList(slices.size(), memory.size()).forEach(MergeMemory.Reservation::release);
         List<Long> rangeStarts =
                 plan.cut().isOneSSTable() && plan.cut().split() == null
-                        ? sizes.rangeStarts(() -> ownership.rangeStarts(table), fileBytes)
+                        ? rangeStarts(sizes)
                         : List.of();
         boolean isOneFile =
                 slices.size() == 1
@@ -460,6 +460,16 @@ final class CompactionJob {
                             nowSeconds));
         }
         CompactionOutput.inheritPageCache(mergeOutputs(), plan.files());
+    }
+
+    /// Where the output ends so that streaming and cleanup find whole files.
+    private List<Long> rangeStarts(InputSizes sizes) {
+        List<Long> starts =
+                new ArrayList<>(sizes.rangeStarts(() -> ownership.rangeStarts(table), fileBytes));
+        starts.addAll(
+                new DepartingRanges(ownership.departing(table), fileBytes)
+                        .cuts(sizes.covered(), bytesTotal));
+        return starts;
     }
 
     private List<CompactionOutput> mergeOutputs() {

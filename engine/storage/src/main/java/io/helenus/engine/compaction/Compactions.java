@@ -170,6 +170,10 @@ public interface Compactions {
     /// The same for other ranges to keep, which are determined when the cleanup begins.
     CompletableFuture<Outcome> cleanup(TableStore table, OwnedTokens kept);
 
+    /// The same while the node is going to lose further ranges: leaves out the files that a later step would rewrite again. Reads
+    /// files before it returns.
+    CompletableFuture<Outcome> partialCleanup(TableStore table, OwnedTokens kept);
+
     /// Merges all SSTables of a table, and rewrites its manifest, so that no file has what was deleted or overwritten.
     ///
     /// @param discarded entries that are left out too, without a tombstone

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -83,8 +84,29 @@ abstract sealed class OperatorCommands implements Compactions permits Compaction
 
     @Override
     public CompletableFuture<Outcome> cleanup(TableStore table, OwnedTokens kept) {
+        return cleanup(table, kept, _ -> true);
+    }
+
+    @Override
+    public CompletableFuture<Outcome> partialCleanup(TableStore table, OwnedTokens kept) {
+        TableState state = find(table);
+        Set<SSTable> due =
+                state == null
+                        ? Set.of()
+                        : OperatorPlans.dueForCleanup(state, kept.of(table), departing(state));
+        return due.isEmpty() // a request would hold up the table's other compactions
+                ? CompletableFuture.completedFuture(Outcome.NOTHING)
+                : cleanup(table, kept, due::contains);
+    }
+
+    private DepartingRanges departing(TableState table) {
+        return new DepartingRanges(owned.departing(table.store), table.fileBytes());
+    }
+
+    private CompletableFuture<Outcome> cleanup(
+            TableStore table, OwnedTokens kept, Predicate<SSTable> mayRewrite) {
         Function<TableState, List<CompactionPlan>> plans =
-                state -> OperatorPlans.cleanup(state, kept.of(table));
+                state -> OperatorPlans.cleanup(state, kept.of(table), departing(state), mayRewrite);
         return OperatorRequest.cleanup(table, kept, () -> request(Kind.CLEANUP, table, plans));
     }
 

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /// Plans the compactions of an operator's request. Stateless.
 final class OperatorPlans {
@@ -129,20 +130,55 @@ final class OperatorPlans {
         return grouped;
     }
 
+    /// The owned ranges that overlap a file.
+    ///
+    /// @return null if they cover it
+    private static @Nullable List<TokenRange> keptOf(SSTable file, List<TokenRange> owned) {
+        TokenRange tokens = TokenKeys.range(file.file().firstKey(), file.file().lastKey());
+        List<TokenRange> kept = owned.stream().filter(tokens::overlaps).toList();
+        return new RangeSet(kept).covers(tokens) ? null : kept;
+    }
+
+    /// The files that a partial cleanup drops or rewrites. Does I/O.
+    static Set<SSTable> dueForCleanup(
+            TableState table, List<TokenRange> owned, DepartingRanges departing) {
+        boolean freesSpace = !DiskSpaceBudget.isPinned(table.store);
+        Set<SSTable> due = new HashSet<>(); // never iterated
+        List<SSTable> pinned = table.store.retain(intact(table));
+        try {
+            for (SSTable file : pinned) {
+                List<TokenRange> kept = keptOf(file, owned);
+                if (kept != null
+                        && (kept.isEmpty()
+                                || (freesSpace && departing.isWorthRewriting(file, kept)))) {
+                    due.add(file);
+                }
+            }
+        } finally {
+            pinned.forEach(SSTable::release);
+        }
+        return due;
+    }
+
     /// Files that hold only what is owned are left as they are, and those that hold none are dropped: with one manifest
     /// edit for all that lie between the same two owned ranges.
-    static List<CompactionPlan> cleanup(TableState table, List<TokenRange> owned) {
+    static List<CompactionPlan> cleanup(
+            TableState table,
+            List<TokenRange> owned,
+            DepartingRanges departing,
+            Predicate<SSTable> mayRewrite) {
         List<CompactionPlan> plans = new ArrayList<>();
         Map<Long, List<SSTable>> foreign = new TreeMap<>();
         for (SSTable file : intact(table)) {
-            TokenRange tokens = TokenKeys.range(file.file().firstKey(), file.file().lastKey());
-            List<TokenRange> kept = owned.stream().filter(tokens::overlaps).toList();
-            boolean isWhole = new RangeSet(kept).covers(tokens);
+            List<TokenRange> kept = keptOf(file, owned);
+            if (kept == null) {
+                continue;
+            }
             if (kept.isEmpty()) {
                 long gap =
                         owned.stream().filter(range -> range.right() < file.firstToken()).count();
                 foreign.computeIfAbsent(gap, _ -> new ArrayList<>()).add(file);
-            } else if (!isWhole) {
+            } else if (mayRewrite.test(file)) {
                 plans.add(
                         new CompactionPlan(
                                 Kind.CLEANUP,
@@ -171,6 +207,21 @@ final class OperatorPlans {
         plans.sort(
                 Comparator.comparingLong(plan ->
                         plan.files().isEmpty() ? 0 : plan.files().getFirst().file().bytes()));
-        return keepingFragmentSets(table, plans);
+        return keepingFragmentSets(table, plans).stream()
+                .map(plan -> cutAt(departing, plan))
+                .toList();
+    }
+
+    private static CompactionPlan cutAt(DepartingRanges departing, CompactionPlan cleanup) {
+        List<TokenRange> kept = cleanup.owned();
+        if (kept == null) {
+            return cleanup;
+        }
+        SSTable file = cleanup.files().getFirst();
+        List<Long> cuts = departing.cuts(file, kept);
+        return cuts.isEmpty()
+                ? cleanup
+                : cleanup.withCut(
+                        cleanup.cut().asFragmentsOf(new FragmentSet(file.table())).alsoAt(cuts));
     }
 }

@@ -15,4 +15,10 @@ public interface OwnedTokens {
     default List<Long> rangeStarts(TableStore table) {
         return List.of();
     }
+
+    /// The owned ranges that the topology changes in progress will take away, divided wherever a step of them may end. Ascending,
+    /// and none wraps.
+    default List<TokenRange> departing(TableStore table) {
+        return List.of();
+    }
 }

@@ -7,6 +7,7 @@ import io.helenus.engine.compaction.CompactionManager;
 import io.helenus.engine.compaction.Compactions.Completed;
 import io.helenus.engine.compaction.Compactions.Garbage;
 import io.helenus.engine.compaction.Compactions.Task;
+import io.helenus.engine.compaction.OwnedTokens;
 import io.helenus.engine.compaction.strategy.StrategyOptions;
 import io.helenus.engine.compaction.strategy.StrategyOptions.OverlapInclusion;
 import io.helenus.engine.compaction.strategy.StrategyOptions.SizeTiered;
@@ -46,6 +47,7 @@ public final class CompactedTable implements AutoCloseable {
     private final AtomicLong ids = new AtomicLong();
     TableCompaction settings = settings(0);
     List<TokenRange> owned = List.of(TokenRange.ALL_UNWRAPPED);
+    List<TokenRange> departing = List.of();
     Supplier<PurgeLimits> purgeLimits = () -> PurgeLimits.NONE;
 
     /// The present, for expiry and grace.
@@ -181,7 +183,7 @@ public final class CompactedTable implements AutoCloseable {
                                 node.nanos::get,
                                 () -> nowSeconds * 1_000_000,
                                 () -> new UUID(0x1000, ids.incrementAndGet()),
-                                _ -> owned,
+                                new Ownership(),
                                 _ -> purgeLimits.get(),
                                 new Events(),
                                 itemsPerStep,
@@ -192,6 +194,18 @@ public final class CompactedTable implements AutoCloseable {
         manager = made;
         made.alter(table(), settings);
         node.engine().onFilesChanged(made::filesChanged);
+    }
+
+    private final class Ownership implements OwnedTokens {
+        @Override
+        public List<TokenRange> of(TableStore table) {
+            return owned;
+        }
+
+        @Override
+        public List<TokenRange> departing(TableStore table) {
+            return departing;
+        }
     }
 
     void restart() throws IOException {

@@ -25,7 +25,9 @@ import io.helenus.engine.util.background.Backoff;
 import io.helenus.engine.util.background.Next;
 import io.helenus.gossip.ring.RangeSet;
 import java.io.IOException;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +37,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,13 +47,16 @@ import org.slf4j.LoggerFactory;
 /// removes its rows before it is streamed. If a table has left the data centre, [ReplicaErasure] follows. Any thread.
 ///
 /// A range is lost only when its new replicas have it durably and serve its reads. Cleanup keeps pending ranges, so it
-/// runs while other nodes join or leave.
-/// [TableOwnership] stops it when ranges move again. A node that has left the cluster keeps all its data. So does a
-/// keyspace without replicas, such as one with replication factor 0: its former replicas have the only copies.
+/// runs while nodes join or leave, and [TableOwnership] stops it only when this node gains a range. A node that leaves the
+/// cluster keeps all its data. So does a keyspace without replicas, such as one with replication factor 0: its former
+/// replicas have the only copies.
+///
+/// While the node loses ranges in steps, a *partial* cleanup follows each of them. It flushes nothing, leaves out the files that a
+/// later step would rewrite again, and lets the ranges stay stale. The complete cleanup follows the last step.
 final class AutomaticCleanup {
     private static final Logger LOG = LoggerFactory.getLogger(AutomaticCleanup.class);
 
-    /// Lets late writes to the lost ranges arrive, and saves a pass if the next topology change follows at once.
+    /// Lets the reads of a lost range end, which would otherwise miss rows, and late writes to it arrive.
     private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private static final long RETRY_NANOS = TimeUnit.MINUTES.toNanos(1);
@@ -63,7 +69,16 @@ final class AutomaticCleanup {
     private final StaleRanges stale; // guarded by this, as the rest
     private final Set<String> dropping = new HashSet<>(); // group ids; never iterated
     private final List<ReplicationGroup> dropped = new ArrayList<>(); // before their erasure
-    private long layout; // counts changes; an attempt for an earlier one ends
+
+    /// What this node has lost in each change of its ranges within the quiet period, oldest first.
+    private final Deque<Map<String, RangeSet>> recent = new ArrayDeque<>();
+
+    /// The groups with stale ranges from a step that was not the last. Never iterated.
+    private final Set<String> stepping = new HashSet<>();
+
+    private long
+            layout; // counts the changes of this node's ranges; a cleanup for an earlier one ends
+    private long losses; // counts those that may have taken a range away
 
     private AutomaticCleanup(
             TransferEnvironment environment,
@@ -111,6 +126,7 @@ final class AutomaticCleanup {
             foreign.values().removeIf(RangeSet::isEmpty);
         }
         recordLosses(foreign, state);
+        beginQuietPeriod(foreign);
     }
 
     /// Whether a table of other data centres has no rows here, so that it needs no erasure.
@@ -137,9 +153,23 @@ final class AutomaticCleanup {
         if (lost.isEmpty() && TableOwnership.isSameLayout(before, after)) {
             return;
         }
-        layout++;
         lostRanges(before, after).forEach((id, ranges) -> lost.merge(id, ranges, RangeSet::plus));
+        lost.keySet().stream().filter(id -> losesMore(after, id)).forEach(stepping::add);
         recordLosses(lost, after);
+        if (!lost.isEmpty() || after.epoch() != before.epoch() + 1) {
+            losses++;
+        }
+        if (!lost.isEmpty() || TableOwnership.mayHaveGained(before, after, self)) {
+            layout++;
+            beginQuietPeriod(lost);
+        } else if (!stale.isEmpty() || !dropped.isEmpty()) {
+            task.runAfter(QUIET_NANOS); // an operation that has held the cleanup up may have ended
+        }
+    }
+
+    private boolean losesMore(ClusterState state, String id) {
+        ReplicationGroup group = state.schema().group(id);
+        return group != null && !TableOwnership.departing(state, group, self).isEmpty();
     }
 
     /// The drop of a table removes its own files, but not its share of the others.
@@ -154,7 +184,7 @@ final class AutomaticCleanup {
                     && !stale.of(group.id()).isEmpty()
                     && before.excludes(table.id(), self)) {
                 dropped.add(group);
-                schedule();
+                beginQuietPeriod(Map.of());
             }
         }
     }
@@ -208,7 +238,6 @@ final class AutomaticCleanup {
                     "Cannot record the token ranges that this node has lost; run nodetool cleanup if it restarts before its cleanup",
                     e);
         }
-        schedule();
     }
 
     private Map<String, RangeSet> lostRanges(ClusterState before, ClusterState after) {
@@ -292,7 +321,7 @@ final class AutomaticCleanup {
         synchronized (this) {
             state = environment.cluster().state();
             ranges = regained(state, id).intersect(streamed);
-            begun = layout;
+            begun = losses;
             if (ranges.isEmpty()) {
                 return;
             }
@@ -307,7 +336,11 @@ final class AutomaticCleanup {
                     _ -> notServed(environment.cluster().state(), id, ranges).complement().ranges();
             ReplicationGroup group = Objects.requireNonNull(state.schema().group(id));
             List<TableSchema> left =
-                    cleanUp(group, ranges, begun, table -> compactions.cleanup(table, kept));
+                    cleanUp(
+                            group,
+                            ranges,
+                            () -> hasLostNothingSince(begun),
+                            table -> compactions.cleanup(table, kept));
             if (!left.isEmpty()) {
                 throw new IOException(
                         "tables %s have a corrupt SSTable or are not open".formatted(left));
@@ -318,7 +351,7 @@ final class AutomaticCleanup {
             TopologyChangeDriver.awaitWrites(
                     state, environment.timer(), environment.timeouts().atStart());
             synchronized (this) {
-                if (!isCurrent(begun)) {
+                if (!hasLostNothingSince(begun)) {
                     throw new IOException("token ranges have moved again");
                 }
                 stale.retain((each, all) -> each.equals(id) ? all.minus(ranges) : all);
@@ -339,10 +372,20 @@ final class AutomaticCleanup {
         return new RangeSet(OwnedRanges.of(state, group, self));
     }
 
-    private synchronized void schedule() {
+    private synchronized void beginQuietPeriod(Map<String, RangeSet> lost) {
         if (!stale.isEmpty() || !dropped.isEmpty()) {
-            task.runAfter(QUIET_NANOS);
+            recent.add(lost);
+            environment.timer().after(QUIET_NANOS, this::endQuietPeriod);
         }
+    }
+
+    private synchronized void endQuietPeriod() {
+        recent.removeFirst();
+        task.runAfter(0);
+    }
+
+    private synchronized boolean hasLostNothingSince(long count) {
+        return losses == count;
     }
 
     private synchronized boolean isCurrent(long scheduled) {
@@ -351,37 +394,39 @@ final class AutomaticCleanup {
 
     private Next run() {
         long scheduled;
+        boolean isQuiet;
         synchronized (this) {
-            if (task.isScheduled()) {
-                return Next.IDLE; // ranges have moved again, and a new quiet period has begun
-            }
             scheduled = layout;
+            isQuiet = recent.isEmpty();
         }
         ClusterState state = environment.cluster().current();
         ClusterNode node = state == null ? null : state.node(self);
-        if (state == null || node == null || node.state() != NodeState.NORMAL) {
-            return Next.IDLE; // the end of its own operation schedules it again
+        if (state == null
+                || node == null
+                || node.state().shown() == NodeState.LEAVING
+                || !state.servesReads(node)) {
+            return Next.IDLE; // the next step of its own operation schedules it again
         }
         try {
-            eraseDropped();
+            if (isQuiet) {
+                eraseDropped();
+            }
             Set<String> incomplete = new HashSet<>();
             for (ReplicationGroup group : state.schema().groups()) {
                 if (group.isSystem()
                         || !OperationChecks.hasReplicas(state.ring(), group.replication())) {
                     continue;
                 }
-                RangeSet foreign = owned(state, group).complement();
-                if (!cleanUp(group, foreign, scheduled, compactions::cleanup).isEmpty()) {
+                if (!isQuiet || awaitsLastStep(state, group.id())) {
+                    cleanUpPartly(group);
+                    incomplete.add(group.id());
+                } else if (!cleanUpCompletely(state, group, scheduled)) {
                     incomplete.add(group.id());
                 }
-                if (needsErasure(state, group, scheduled)) {
-                    erasure.erase(group, foreign);
-                    if (!incomplete.contains(group.id())) {
-                        logErased(group);
-                    }
-                }
             }
-            finish(state, scheduled, incomplete);
+            if (isQuiet) {
+                finish(state, scheduled, incomplete);
+            }
         } catch (IOException | RuntimeException e) {
             if (isCurrent(scheduled) || !droppedGroups().isEmpty()) {
                 LOG.warn(
@@ -391,6 +436,74 @@ final class AutomaticCleanup {
             }
         }
         return Next.IDLE;
+    }
+
+    /// A group without stale ranges waits too, or each step would flush its tables.
+    private synchronized boolean awaitsLastStep(ClusterState state, String id) {
+        return stepping.contains(id)
+                ? losesMore(state, id)
+                : stale.of(id).isEmpty() && !state.operations().handovers().isEmpty();
+    }
+
+    /// The stale ranges whose quiet period has ended.
+    private synchronized RangeSet due(String id) {
+        RangeSet due = stale.of(id);
+        for (Map<String, RangeSet> lost : recent) {
+            due = due.minus(lost.getOrDefault(id, RangeSet.EMPTY));
+        }
+        return due;
+    }
+
+    /// Keeps what the node loses after this call, and what it regains before a cleanup begins.
+    private OwnedTokens allBut(RangeSet foreign) {
+        return table -> {
+            RangeSet owned =
+                    new RangeSet(TableOwnership.of(environment.cluster().state(), table, self));
+            return foreign.minus(owned).complement().ranges();
+        };
+    }
+
+    private void cleanUpPartly(ReplicationGroup group) throws IOException {
+        RangeSet due = due(group.id());
+        for (TableSchema schema : due.isEmpty() ? List.<TableSchema>of() : group.storedTables()) {
+            switch (environment.storage().lookup(schema.id())) {
+                case Lookup.Open(TableStore table) ->
+                        logRemoved(
+                                table,
+                                TopologyChangeDriver.await(
+                                        compactions.partialCleanup(table, allBut(due))));
+                case Lookup.Ended(_), Lookup.NotYetKnown(_), Lookup.Unavailable(_) -> {}
+            }
+        }
+    }
+
+    /// @return false if a table may still have foreign rows
+    private boolean cleanUpCompletely(ClusterState state, ReplicationGroup group, long scheduled)
+            throws IOException {
+        RangeSet foreign = owned(state, group).complement();
+        boolean isComplete =
+                cleanUp(
+                                group,
+                                foreign,
+                                () -> isCurrent(scheduled),
+                                table -> compactions.cleanup(table, allBut(foreign)))
+                        .isEmpty();
+        if (needsErasure(state, group, scheduled)) {
+            erasure.erase(group, foreign);
+            if (isComplete) {
+                logErased(group);
+            }
+        }
+        return isComplete;
+    }
+
+    private static void logRemoved(TableStore table, Compactions.Outcome outcome) {
+        if (outcome.bytesIn() > 0) {
+            LOG.info(
+                    "Table {}: cleanup has removed the rows of token ranges that this node has lost, {} bytes",
+                    table,
+                    Math.max(0, outcome.bytesIn() - outcome.bytesOut()));
+        }
     }
 
     private synchronized boolean needsErasure(
@@ -410,18 +523,17 @@ final class AutomaticCleanup {
                 && factors.getOrDefault(datacenter, 0) == 0;
     }
 
-    /// Does nothing more once ranges have moved again.
-    ///
+    /// @param isWanted once it is false, no further table is cleaned up
     /// @return the tables that may still have foreign rows, because cleanup could not read them
     private List<TableSchema> cleanUp(
             ReplicationGroup group,
             RangeSet foreign,
-            long scheduled,
+            BooleanSupplier isWanted,
             Function<TableStore, CompletableFuture<Compactions.Outcome>> cleanup)
             throws IOException {
         List<TableSchema> left = new ArrayList<>();
         for (TableSchema schema : group.storedTables()) {
-            if (foreign.isEmpty() || !isCurrent(scheduled)) {
+            if (foreign.isEmpty() || !isWanted.getAsBoolean()) {
                 break;
             }
             TableStore table;
@@ -437,15 +549,12 @@ final class AutomaticCleanup {
             }
             long lapses = table.verification().lapses();
             var _ = TopologyChangeDriver.await(table.flush());
-            if (hasDataIn(table, foreign) && isCurrent(scheduled)) {
+            if (hasDataIn(table, foreign) && isWanted.getAsBoolean()) {
                 Compactions.Outcome outcome = TopologyChangeDriver.await(cleanup.apply(table));
                 if (outcome.stopped() > 0) {
                     throw new IOException("the cleanup of table %s was stopped".formatted(table));
                 }
-                LOG.info(
-                        "Table {}: cleanup has removed the rows of token ranges that this node has lost, {} bytes",
-                        table,
-                        Math.max(0, outcome.bytesIn() - outcome.bytesOut()));
+                logRemoved(table, outcome);
             }
             // Healing copies the intact blocks of a corrupt SSTable, and then causes a lapse.
             if (hasDamageIn(table, foreign) || table.verification().lapses() != lapses) {
@@ -475,6 +584,7 @@ final class AutomaticCleanup {
             throws IOException {
         if (isCurrent(scheduled)) {
             stale.retain((id, all) -> incomplete.contains(id) ? all : regained(state, id));
+            stepping.retainAll(incomplete);
         }
     }
 }

@@ -12,7 +12,11 @@ import io.helenus.engine.storage.TableStore;
 import io.helenus.gossip.ring.RangeSet;
 import io.helenus.gossip.ring.Ring;
 import io.helenus.gossip.ring.TokenRange;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+import java.util.UUID;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -20,14 +24,41 @@ import org.jspecify.annotations.Nullable;
 public final class TableOwnership implements OwnedTokens {
     private volatile @Nullable ClusterMetadata cluster;
 
-    /// Nothing is thrown away that the node is about to get again: what goes by an earlier state ends.
+    /// Stops cleanups when the node gains a range, because they were planned to remove it.
     public void follow(ClusterMetadata metadata, Compactions compactions) {
         cluster = metadata;
         metadata.addListener((before, after) -> {
-            if (before == null || !isSameLayout(before, after)) {
+            if (before == null || mayHaveGained(before, after, metadata.hostId())) {
                 int _ = compactions.stop(Compactions.Kind.CLEANUP);
             }
         });
+    }
+
+    /// Whether a node has become a pending or a natural replica of a range. A snapshot can hide that.
+    static boolean mayHaveGained(ClusterState before, ClusterState after, UUID hostId) {
+        if (isSameLayout(before, after)) {
+            return false;
+        }
+        if (after.epoch() != before.epoch() + 1) {
+            return true;
+        }
+        for (ReplicationGroup group : after.placedGroups()) {
+            ReplicationGroup old = before.schema().counterpartOf(group);
+            if (old == null
+                    || exceeds(
+                            OwnedRanges.of(after, group, hostId),
+                            OwnedRanges.of(before, old, hostId))
+                    || exceeds(
+                            OwnedRanges.natural(after, group, hostId),
+                            OwnedRanges.natural(before, old, hostId))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean exceeds(List<TokenRange> ranges, List<TokenRange> others) {
+        return !new RangeSet(ranges).minus(new RangeSet(others)).isEmpty();
     }
 
     /// Whether every range has the same natural and pending replicas in both states.
@@ -54,15 +85,59 @@ public final class TableOwnership implements OwnedTokens {
     public List<TokenRange> of(TableStore table) {
         ClusterMetadata known = cluster;
         ClusterState state = known == null ? null : known.current();
-        String name = table.name().keyspace();
-        if (known == null || state == null || SchemaNames.isSystem(name)) {
-            return List.of(TokenRange.ALL_UNWRAPPED);
+        return known == null || state == null
+                ? List.of(TokenRange.ALL_UNWRAPPED)
+                : of(state, table, known.hostId());
+    }
+
+    static List<TokenRange> of(ClusterState state, TableStore table, UUID hostId) {
+        ReplicationGroup group = groupOf(state, table);
+        return group == null
+                ? List.of(TokenRange.ALL_UNWRAPPED)
+                : OwnedRanges.of(state, group, hostId);
+    }
+
+    /// Null for a system table, and for one that has been dropped.
+    private static @Nullable ReplicationGroup groupOf(ClusterState state, TableStore table) {
+        return SchemaNames.isSystem(table.name().keyspace())
+                ? null
+                : state.schema().groupOf(table.name().id());
+    }
+
+    /// The ranges that a node has yet to lose in an operation that takes several steps.
+    static RangeSet departing(ClusterState state, ReplicationGroup group, UUID hostId) {
+        return state.operations().handovers().isEmpty()
+                ? RangeSet.EMPTY
+                : new RangeSet(OwnedRanges.of(state, group, hostId))
+                        .minus(OwnedRanges.eventual(state, group, hostId));
+    }
+
+    @Override
+    public List<TokenRange> departing(TableStore table) {
+        ClusterMetadata known = cluster;
+        ClusterState state = known == null ? null : known.current();
+        ReplicationGroup group = state == null ? null : groupOf(state, table);
+        if (known == null || state == null || group == null) {
+            return List.of();
         }
-        ReplicationGroup group = state.schema().groupOf(table.name().id());
-        if (group == null) {
-            return List.of(TokenRange.ALL_UNWRAPPED);
+        RangeSet all = departing(state, group, known.hostId());
+        if (all.isEmpty()) {
+            return List.of();
         }
-        return OwnedRanges.of(state, group, known.hostId());
+        NavigableSet<Long> tokens = new TreeSet<>();
+        for (Ring ring : List.of(state.ring(), state.eventualRing())) {
+            IntStream.range(0, ring.tokenCount()).mapToLong(ring::token).forEach(tokens::add);
+        }
+        List<TokenRange> pieces = new ArrayList<>();
+        for (TokenRange range : all.ranges()) {
+            long left = range.left();
+            for (long token : tokens.subSet(left, false, range.right(), false)) {
+                pieces.add(new TokenRange(left, token));
+                left = token;
+            }
+            pieces.add(new TokenRange(left, range.right()));
+        }
+        return pieces;
     }
 
     @Override

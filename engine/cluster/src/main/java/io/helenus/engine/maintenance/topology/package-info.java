@@ -167,8 +167,8 @@
 /// still being added. A rebuild waits for a replication change. While a node cleans up a range that it regains, it
 /// refuses bulk loads of that keyspace, and waits for any corrupt SSTable in the range to be healed or discarded.
 ///
-/// Cleanup starts 10 s after the last change of the ring. It drops whole SSTables first, and rewrites only those at the
-/// edges of the ranges.
+/// Cleanup removes a range 10 s after its loss, when its last reads have timed out. It drops whole SSTables first, and rewrites
+/// only those at the edges of the ranges.
 @NullMarked
 package io.helenus.engine.maintenance.topology;
 

@@ -99,7 +99,7 @@ public final class CompactionOutput implements AutoCloseable {
         splitter.append(kind, from);
     }
 
-    /// Writes exported blocks of one SSTable, instead of items. The output is one file.
+    /// Writes exported blocks of one SSTable, instead of items. They form one file until [#endBlocks].
     public void appendBlocks(ByteWriter blocks, SSTable source) throws IOException {
         if (importer == null) {
             SSTableWriter to = newSequence(Long.MAX_VALUE).begin();
@@ -108,6 +108,11 @@ public final class CompactionOutput implements AutoCloseable {
             importer = new BlockImporter(to);
         }
         importer.append(blocks.array(), 0, blocks.length());
+    }
+
+    public void endBlocks() throws IOException {
+        finishDrafts();
+        importer = null;
     }
 
     /// Files that follow each other in key order.

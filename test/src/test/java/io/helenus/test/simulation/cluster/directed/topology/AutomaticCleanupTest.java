@@ -6,13 +6,18 @@ import static io.helenus.test.simulation.machine.World.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.helenus.engine.cluster.messaging.Verb;
+import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.util.json.Json;
 import io.helenus.test.simulation.cluster.SimulatedNode;
 import io.helenus.test.simulation.cluster.directed.Directed;
 import io.helenus.test.simulation.cluster.directed.Script;
+import io.helenus.test.simulation.machine.network.MessageFilter;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -154,9 +159,57 @@ final class AutomaticCleanupTest {
         assertThat(script.execute(ALL, "SELECT k FROM kv")).hasSize(ROWS);
     }
 
-    private static long storedRows(Script script, List<SimulatedNode> nodes) {
+    @Tag("ci")
+    @Test
+    void aJoinInStepsFreesSpaceAsItGoesAndRewritesNothingTwice(Script script) {
+        int rows = 1_500;
+        script.settings.putAll(
+                Map.of("handover_steps", "8", "num_tokens", "4", "max_sstable_size", "16KiB"));
+        script.start(3, "CREATE TABLE idle (k int PRIMARY KEY)");
+        script.insert(script.node(0), ALL, rows);
+        script.postAll("/v1/flush");
+        script.execute(ALL, "INSERT INTO idle (k) VALUES (0)");
+        List<SimulatedNode> members = List.copyOf(script.nodes());
+        Map<SSTable, Long> seen = new HashMap<>();
+        long before = countRows(files(script, members), seen);
+        script.faults.filter(
+                frame -> frame.isResponseTo(Verb.STREAM_OPEN) ? 3 * SECOND : MessageFilter.DELIVER);
+
+        SimulatedNode joining = script.topology.beginBootstrap();
+        script.await("the first cleanup", 60, () -> storedRows(script, members) < 3L * rows);
+        assertThat(script.cluster.isStable()).isFalse();
+        assertThat(members)
+                .filteredOn(node -> script.table(node, "idle").sstables().isEmpty())
+                .as("nodes that have not flushed a table without streamed rows")
+                .hasSizeGreaterThanOrEqualTo(2);
+        script.await(
+                "the last cleanup",
+                180,
+                () -> {
+                    long _ = countRows(files(script, members), seen);
+                    return script.cluster.isStable()
+                            && storedRows(script, script.nodes()) == 3L * rows;
+                });
+
+        assertThat(countRows(List.of(), seen) - before).as("rewritten rows").isLessThan(before);
+        assertThat(script.get(joining, "/v1/compactions/history").text()).doesNotContain("\"kv\"");
+        assertThat(script.value(joining, ALL, "SELECT count(*) FROM kv")).isEqualTo((long) rows);
+    }
+
+    private static List<SSTable> files(Script script, List<SimulatedNode> nodes) {
         return nodes.stream()
                 .flatMap(node -> script.table(node, "kv").sstables().stream())
+                .toList();
+    }
+
+    /// Adds files to those that have been seen, and returns the rows of all.
+    private static long countRows(List<SSTable> files, Map<SSTable, Long> seen) {
+        files.forEach(file -> seen.put(file, file.reader().metadata().rows()));
+        return seen.values().stream().mapToLong(Long::longValue).sum();
+    }
+
+    private static long storedRows(Script script, List<SimulatedNode> nodes) {
+        return files(script, nodes).stream()
                 .mapToLong(file -> file.reader().metadata().rows())
                 .sum();
     }
