@@ -2,6 +2,7 @@ package io.helenus.sstable.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.helenus.sstable.cache.BlockCache;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowCursor.Kind;
 import io.helenus.sstable.model.RowKeys;
@@ -11,6 +12,8 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Random;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
@@ -33,6 +36,12 @@ class LargeValuesTest {
         return value;
     }
 
+    private static ByteWriter key(int row) {
+        ByteWriter key = new ByteWriter();
+        RowKeys.writePartition(key, row, new byte[] {1}, 0, 1);
+        return key.writeByte(RowKeys.ROW_END);
+    }
+
     /// @return the checksum that the writer reports
     private static int write(Path path, boolean bypassesCache) throws IOException {
         try (SSTableWriter writer =
@@ -42,9 +51,7 @@ class LargeValuesTest {
                 writer.bypassPageCacheForLargeBlocks();
             }
             for (int row = 0; row < ROWS; row++) {
-                ByteWriter key = new ByteWriter();
-                RowKeys.writePartition(key, row, new byte[] {1}, 0, 1);
-                key.writeByte(RowKeys.ROW_END);
+                ByteWriter key = key(row);
                 ByteWriter value = value(row);
                 writer.append(
                         Kind.ROW, key.array(), 0, key.length(), value.array(), 0, value.length());
@@ -76,6 +83,32 @@ class LargeValuesTest {
             }
             assertThat(cursor.next()).isEqualTo(Kind.END);
         }
+    }
+
+    @Test
+    void aValueThatIsNotTransientOutlastsLaterLookups(@TempDir Path folder) throws IOException {
+        Path path = folder.resolve("1.sst");
+        int _ = write(path, false);
+        Map<Integer, ByteBuffer> kept = new HashMap<>();
+        try (SSTableReader reader =
+                SSTableReader.open(new ChannelFiles(), path, new BlockCache(0))) {
+            SSTablePoint point = new SSTablePoint();
+            for (int row = 0; row < 100; row++) {
+                ByteWriter key = key(row);
+                assertThat(point.seekExact(reader, key.array(), 0, key.length(), ReadMode.FILL))
+                        .isTrue();
+                ByteBuffer found =
+                        ByteBuffer.wrap(
+                                point.valueArray(), point.valueOffset(), point.valueLength());
+                assertThat(found).isEqualTo(ByteBuffer.wrap(value(row).toArray()));
+                if (!point.isTransient()) {
+                    kept.put(row, found);
+                }
+            }
+        }
+        assertThat(kept).hasSizeGreaterThan(20);
+        kept.forEach(
+                (row, found) -> assertThat(found).isEqualTo(ByteBuffer.wrap(value(row).toArray())));
     }
 
     private static int checksum(Path path) throws IOException {
