@@ -202,15 +202,23 @@ public final class NormalForm {
         }
     }
 
+    /// Appends the parts with their lengths. Neighbours that have only one form are copied together.
     private void writeParts(byte[] value, int offset, int length, ByteWriter out) {
-        Elements elements = new Elements().wrap(type, value, offset, length);
-        for (int i = 0; elements.next(); i++) {
-            int lengthAt = out.length();
-            out.writeInt(elements.length());
-            if (!elements.isNull()) {
-                part(i).write(value, elements.offset(), elements.length(), out);
-                out.setInt(lengthAt, out.length() - lengthAt - Integer.BYTES);
+        int end = offset + length;
+        int copied = hasFields ? offset : offset + Integer.BYTES;
+        for (int i = 0, at = copied; at < end; i++) {
+            int start = at + Integer.BYTES;
+            at = partEnd(value, at);
+            NormalForm part = part(i);
+            if (part.isNeeded && at > start) {
+                int writtenAt = out.writeBytes(value, copied, start - copied).length();
+                part.rewrite(value, start, at - start, out);
+                out.setInt(writtenAt - Integer.BYTES, out.length() - writtenAt);
+                copied = at;
             }
+        }
+        if (copied < end) {
+            out.writeBytes(value, copied, end - copied);
         }
     }
 
@@ -229,6 +237,10 @@ public final class NormalForm {
     private record Entry(int key, int value, int end, int sortKey, int sortKeyEnd) {}
 
     private void writeSorted(byte[] value, int offset, int length, ByteWriter out) {
+        if (sortsByBytes && ascendsByBytes(isMap, value, offset, length)) {
+            out.writeBytes(value, offset, length);
+            return;
+        }
         if (sortsByBytes) {
             writeSortedByBytes(isMap, value, offset, length, out);
             return;

@@ -1,5 +1,5 @@
 /// Values of CQL types as JSON, in Apache Cassandra's spelling: what SELECT JSON and `to_json` write, and what INSERT
-/// JSON and `from_json` read. Called while statements are bound and executed; stateless.
+/// JSON and `from_json` read. Called while statements are bound and executed, on any thread.
 ///
 /// | types                        | written as                                          | also read from              |
 /// |------------------------------|-----------------------------------------------------|-----------------------------|
@@ -13,7 +13,7 @@
 /// | maps, user types             | objects; other keys than strings as their JSON text | strings that contain that JSON |
 ///
 /// Jackson only parses. The conversions and [JsonWriter] are our own because they follow CQL's types and Cassandra's spelling, and
-/// write straight into a result's bytes.
+/// write straight into a result's bytes. A statement keeps one writer for each selected type, with the encoded names of its fields.
 @NullMarked
 package io.helenus.engine.query.json;
 
