@@ -38,6 +38,7 @@ contention          10  contention.py --servers helenus,baseline,cassandra
 global-writes        2  ../dynamodb/global_tables.py --benchmark
 round-trips          5  round_trips.py --cassandra --repetitions 5
 first-minute         3  first-minute.sh --results RESULTS
+growth-features      6  growth/features.py
 growth-rows         20  growth/rows.sh --results RESULTS
 neighbours           4  neighbours.sh
 authentication      15  authentication.sh --rounds 3
