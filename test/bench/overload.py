@@ -217,7 +217,8 @@ def workloads(address: str, nodes: int) -> dict[str, Callable[[], bytes]]:
         call(address, http("CreateTable", {
             "TableName": table, "BillingMode": "PAY_PER_REQUEST",
             "AttributeDefinitions": [{"AttributeName": name, "AttributeType": "N"} for name in "pc"],
-            "KeySchema": [{"AttributeName": "p", "KeyType": "HASH"}, {"AttributeName": "c", "KeyType": "RANGE"}]}))
+            "KeySchema": [{"AttributeName": "p", "KeyType": "HASH"},
+                          {"AttributeName": "c", "KeyType": "RANGE"}]}))
 
     def batch(table: str, p: int, first: int) -> bytes:
         return http("BatchWriteItem", {"RequestItems": {
