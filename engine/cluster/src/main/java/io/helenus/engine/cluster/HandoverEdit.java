@@ -102,7 +102,10 @@ final class HandoverEdit {
         }
         Handover whole = Handover.START.withSteps(List.of(new Step(RangeSet.ALL, epoch, false)));
         Handover handover = handovers.getOrDefault(key(hostId), whole);
-        handovers.put(key(hostId), new Handover(handover.switched(), handover.steps(), isPaused));
+        // A pause ends the streaming early, which a driver must notice even if it is resumed at
+        // once.
+        handovers.put(
+                key(hostId), new Handover(handover.switched(), restarted(handover), isPaused));
     }
 
     /// The node leaves its group, if it has one: the others go on joining.
@@ -172,11 +175,14 @@ final class HandoverEdit {
             return handover.withSwitched(step);
         }
         // Other nodes may be the pending replicas now.
-        return handover.withSteps(
-                handover.steps().stream()
-                        .map(step ->
-                                step.hasSwitched() ? step : new Step(step.ranges(), epoch, false))
-                        .toList());
+        return handover.withSteps(restarted(handover));
+    }
+
+    /// The same steps, for which no earlier streaming counts.
+    private List<Step> restarted(Handover handover) {
+        return handover.steps().stream()
+                .map(step -> step.hasSwitched() ? step : new Step(step.ranges(), epoch, false))
+                .toList();
     }
 
     private static boolean hasSwitched(ClusterNode node) {

@@ -172,6 +172,19 @@ final class HandoverTest {
     }
 
     @Test
+    void streamingThatAPauseHasEndedDoesNotCountAfterTheResumption() {
+        HandoverWorld world = world(3, 2, 500 * GIB);
+        UUID joiner = join(world).hostId();
+        driveUntil(world, state -> state.streamingStep() != null);
+        ClusterState planned = world.state();
+        world.submit(_ -> new PauseHandover(joiner, true));
+        world.submit(_ -> new PauseHandover(joiner, false));
+
+        assertThat(world.state().streamsAs(planned)).isFalse();
+        finish(world);
+    }
+
+    @Test
     void aDecommissionThatLowersTheReplicasTakesOneStep() {
         HandoverWorld world = world(3, 3, 500 * GIB);
         world.submit(_ -> new StartLeave(host(3)));
