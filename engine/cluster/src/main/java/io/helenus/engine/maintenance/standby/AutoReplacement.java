@@ -1,6 +1,7 @@
 package io.helenus.engine.maintenance.standby;
 
 import io.helenus.engine.cluster.ClusterNode;
+import io.helenus.engine.cluster.ClusterPlanner;
 import io.helenus.engine.cluster.ClusterPlans;
 import io.helenus.engine.cluster.ClusterPlans.Joining;
 import io.helenus.engine.cluster.ClusterState;
@@ -251,6 +252,12 @@ public final class AutoReplacement {
     }
 
     private Next abortAfterDelay(ClusterNode joiner, OperationKind kind, Duration delay) {
+        ClusterPlanner abort = ClusterPlans.abort(joiner.hostId(), kind);
+        try {
+            var _ = abort.plan(cluster.state());
+        } catch (InvalidTransformationException e) {
+            return waitBecause(String.valueOf(e.getMessage()));
+        }
         if (!hasStayedDown(joiner, "aborts the %s by".formatted(kind), delay)) {
             return Next.after(CHECK_NANOS);
         }
@@ -258,8 +265,7 @@ public final class AutoReplacement {
                 joiner,
                 () -> {
                     LOG.warn("Aborting the {} by node {}, which is down", kind, joiner);
-                    return cluster.propose(ClusterPlans.abort(joiner.hostId(), kind))
-                            .thenApply(_ -> Next.after(CHECK_NANOS));
+                    return cluster.propose(abort).thenApply(_ -> Next.after(CHECK_NANOS));
                 });
     }
 

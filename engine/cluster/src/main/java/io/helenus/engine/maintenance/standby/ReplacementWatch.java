@@ -17,7 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Aborts this node's automatic replacement if its own disk stalls the streaming, so that another node can take over. Any
-/// other cause would stall that node too, and a bootstrap as well, so the replacement then keeps retrying.
+/// other cause would stall that node too, and a bootstrap as well, so the replacement then keeps retrying. So does one that
+/// serves reads already, because it has acknowledged writes.
 public final class ReplacementWatch {
     private static final Logger LOG = LoggerFactory.getLogger(ReplacementWatch.class);
     private static final long CHECK_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -49,7 +50,7 @@ public final class ReplacementWatch {
         if (state == null || self == null) {
             return Next.after(CHECK_NANOS);
         }
-        if (OperationKind.of(state, self) != OperationKind.REPLACEMENT) {
+        if (OperationKind.of(state, self) != OperationKind.REPLACEMENT || state.servesReads(self)) {
             return Next.IDLE;
         }
         Stall stall = membership.stall();
@@ -64,7 +65,9 @@ public final class ReplacementWatch {
                 stall.duration().toSeconds(),
                 stall.obstacle());
         return Next.when(
-                cluster.propose(ClusterPlans.abort(self.hostId(), OperationKind.REPLACEMENT))
+                cluster.propose(
+                                ClusterPlans.abort(
+                                        self.hostId(), OperationKind.REPLACEMENT, _ -> true))
                         .thenApply(_ -> Next.after(CHECK_NANOS)));
     }
 }

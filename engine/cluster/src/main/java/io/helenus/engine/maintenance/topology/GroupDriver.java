@@ -130,6 +130,7 @@ public final class GroupDriver {
                     Duration.ofNanos(downChecks.merge(node.hostId(), 1L, Long::sum) * CHECK_NANOS);
             if (node.state() == NodeState.JOINING
                     && group.contains(node)
+                    && !(state.servesReads(node) && state.groupWithOneReplica() != null)
                     && down.compareTo(joinerTimeout) > 0
                     && isLeader()) {
                 LOG.warn(

@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -167,12 +168,26 @@ public final class JoinPreparation {
         LOG.warn(
                 "Aborting the unfinished bootstrap of node {}, which had this node's address",
                 predecessor);
+        String failure =
+                "The unfinished bootstrap of node %s cannot be aborted".formatted(predecessor);
+        UUID hostId = predecessor.hostId();
         commit(
-                "The unfinished bootstrap of node %s cannot be aborted".formatted(predecessor),
-                state ->
-                        predecessor.equals(predecessor(state))
-                                ? new ClusterTransformation.Remove(predecessor.hostId())
-                                : null);
+                failure,
+                state -> predecessor.equals(predecessor(state)) ? abort(state, hostId) : null);
+        // One that had taken ranges over stays a member until the other nodes have streamed them
+        // back.
+        commit(failure, state -> vacate(state, hostId));
+    }
+
+    private static @Nullable ClusterTransformation abort(ClusterState state, UUID hostId) {
+        ClusterNode node = Objects.requireNonNull(state.node(hostId));
+        OperationKind kind = Objects.requireNonNull(OperationKind.of(state, node));
+        if (kind == OperationKind.REMOVAL) {
+            return null;
+        }
+        return state.isPartlyHandedOver(node)
+                ? ClusterPlans.abort(hostId, kind).plan(state)
+                : new ClusterTransformation.Remove(hostId);
     }
 
     private @Nullable ClusterNode predecessor(ClusterState state) {
@@ -187,6 +202,7 @@ public final class JoinPreparation {
         OperationKind kind = OperationKind.of(state, holder);
         boolean isUnfinished =
                 kind == OperationKind.REPLACEMENT
+                        || (kind == OperationKind.REMOVAL && state.isPartlyHandedOver(holder))
                         || (kind == OperationKind.BOOTSTRAP && state.isStreamingFor(holder));
         return isUnfinished ? holder : null;
     }
