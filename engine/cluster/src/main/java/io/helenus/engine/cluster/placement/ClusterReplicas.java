@@ -254,7 +254,13 @@ public final class ClusterReplicas {
     /// An automatic factor is lowered only after a node has left. Quorums anticipate that, or the last of two nodes would have
     /// none meanwhile. Without one replica they still overlap the old quorums, but not without several.
     private ReplicationParams counted(ReplicationParams reads) {
-        ReplicationParams existing = reads.isAutomatic() ? reads.limitedTo(ring) : reads;
+        // A node that has taken over some of its ranges is a replica of those.
+        Ring largest =
+                regions.regions().stream()
+                        .map(RingLayout.Region::ring)
+                        .max(Comparator.comparingInt(each -> each.members().size()))
+                        .orElseThrow();
+        ReplicationParams existing = reads.isAutomatic() ? reads.limitedTo(largest) : reads;
         boolean lacksOne =
                 existing.totalFactor() == reads.totalFactor() - 1
                         && existing.totalFactor() > 0

@@ -33,9 +33,19 @@ public record ViewReplicaPairing(ReplicaLayout layout, long sinceMicros) {
                         && !layout.isRelocating()
                         && base.hasSelf()
                         && base.writes() == base.size()
-                        && view.writes() == view.size();
+                        && view.writes() == view.size()
+                        && counted(base, isLocalOnly) == counted(view, isLocalOnly);
         ReplicaNode paired = isStable ? paired(base, view, isLocalOnly) : null;
         return paired == null ? all(view, isLocalOnly) : List.of(paired);
+    }
+
+    /// A node that joins in steps may be a further replica of one row, and not yet of the other.
+    private static int counted(ReplicaSet replicas, boolean isLocalOnly) {
+        int count = 0;
+        for (int i = 0; i < replicas.size(); i++) {
+            count += !isLocalOnly || replicas.get(i).isInLocalDatacenter() ? 1 : 0;
+        }
+        return count;
     }
 
     private static List<ReplicaNode> all(ReplicaSet view, boolean isLocalOnly) {

@@ -253,7 +253,7 @@ public final class ViewBuildStatus {
         }
         String epoch = facts.of(node.node().endpoint()).get(StateKey.METADATA_EPOCH);
         Long before = epochsBefore.get(Objects.requireNonNull(view.view()).baseId());
-        return node.node().state() == NodeState.JOINING
+        return (node.node().state() == NodeState.JOINING && !now.state().servesReads(node.node()))
                 || (epoch != null
                         && before != null
                         && Math.max(Long.parseLong(epoch), epochOf.applyAsLong(node)) <= before)
