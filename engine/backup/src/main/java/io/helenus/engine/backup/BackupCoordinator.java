@@ -24,6 +24,7 @@ final class BackupCoordinator {
     private static final Logger LOG = LoggerFactory.getLogger(BackupCoordinator.class);
     private static final long POLL_MILLIS_FIRST = 10;
     private static final long POLL_MILLIS_MAX = 500;
+    private static final int CUTS_MAX = 5;
 
     private final BackupEnvironment environment;
     private final BackupRepository repository;
@@ -52,14 +53,20 @@ final class BackupCoordinator {
                                 isScheduled,
                                 null));
         boolean isResumed = !header.id().equals(id);
-        Attempt attempt = new Attempt(name, header.id(), environment.ids().get());
         LOG.info(
                 "{} backup {} in {}",
                 isResumed ? "Resuming" : "Starting",
                 name,
                 repository.location());
-        select(membersOf(state));
-        runPhases(attempt, state.epoch(), hasPhases(state) ? Phase.FLUSH : null, Phase.UPLOAD);
+        Attempt attempt;
+        if (hasPhases(state)) {
+            attempt = cut(header);
+            runPhases(attempt, state.epoch(), Phase.UPLOAD, Phase.UPLOAD);
+        } else {
+            attempt = new Attempt(name, header.id(), environment.ids().get());
+            select(membersOf(state));
+            runPhases(attempt, state.epoch(), null, Phase.UPLOAD);
+        }
         if (!repository.exists(attempt)) {
             cleanUp();
             throw BackupRepository.deleted(attempt);
@@ -69,6 +76,33 @@ final class BackupCoordinator {
             cleanUp();
         }
         return backup;
+    }
+
+    /// Makes the nodes pin their tables for a new attempt. A range that switches meanwhile may count for neither its old nor its new
+    /// replica, so the nodes then pin again, which is quick because they have just flushed.
+    Attempt cut(BackupHeader header) throws IOException {
+        for (int cuts = 1; ; cuts++) {
+            ClusterState state = environment.cluster().state();
+            Attempt attempt = new Attempt(header.name(), header.id(), environment.ids().get());
+            select(membersOf(state));
+            runPhases(attempt, state.epoch(), Phase.FLUSH, Phase.CUT);
+            if (cuts == CUTS_MAX || !hasSwitchedSince(state)) {
+                return attempt;
+            }
+            LOG.info("Backup {}: token ranges have moved, so the nodes pin again", header.name());
+        }
+    }
+
+    /// Another node may have applied a switch before this one.
+    private boolean hasSwitchedSince(ClusterState earlier) {
+        long epoch =
+                running().stream()
+                        .mapToLong(it -> environment.messenger().epochOf(it.node().endpoint()))
+                        .max()
+                        .orElse(0);
+        ClusterState now = environment.cluster().state();
+        return (earlier.nextToMove() != null && epoch > now.epoch())
+                || !earlier.layout().hasSameOwners(now.layout());
     }
 
     /// The nodes that take part in a backup.
@@ -130,8 +164,9 @@ final class BackupCoordinator {
     }
 
     private static boolean hasPhases(ClusterState state) {
-        return PinnedTables.tablesOf(state).stream()
-                .anyMatch(table -> table.options().isTransactional());
+        return state.nextToMove() != null
+                || PinnedTables.tablesOf(state).stream()
+                        .anyMatch(table -> table.options().isTransactional());
     }
 
     private static boolean haveCompleted(List<Participant> nodes, Phase phase) {

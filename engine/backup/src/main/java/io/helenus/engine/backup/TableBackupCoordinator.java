@@ -36,11 +36,8 @@ record TableBackupCoordinator(
 
     /// Begins a new attempt: makes the nodes pin the table, and records that in the backup's marker.
     Cut cut(Instant takenAt) throws IOException {
-        ClusterState state = environment.cluster().state();
-        Attempt attempt = new Attempt(header.name(), header.id(), environment.ids().get());
         BackupCoordinator nodes = new BackupCoordinator(environment, local);
-        nodes.select(BackupCoordinator.membersOf(state));
-        nodes.runPhases(attempt, state.epoch(), Phase.FLUSH, Phase.CUT);
+        Attempt attempt = nodes.cut(header);
         Cut cut = new Cut(attempt.id(), takenAt, nodes.runningNodes());
         requireReplicas(environment.cluster().state(), cut.nodes(), nodes.failures());
         new PendingBackups(environment).write(header.name(), false, cut);

@@ -21,6 +21,9 @@
 /// 3. If the nodes that succeeded are replicas of all token ranges, the coordinator writes `backup.json`, unless another
 ///    attempt has. That makes the backup complete.
 ///
+/// During a ring change, step 2 runs in the phases below. If token ranges have switched by the cut, a new attempt begins before
+/// anything is uploaded, because such a range may count for neither its old nor its new replica.
+///
 /// Resuming is a new attempt: all nodes pin their SSTables again, so the backup still shows one moment, and upload only
 /// what is missing. The references of earlier attempts keep their objects until the backup is complete.
 ///
