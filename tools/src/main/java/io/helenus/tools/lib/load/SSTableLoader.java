@@ -24,8 +24,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Loads SSTables into all replicas of a table; the package describes the steps. One load; one thread.
 public final class SSTableLoader {
-    /// One bootstrap or replication change costs one more round.
-    private static final int ROUNDS_MAX = 10;
+    /// A replication change costs one more round. Each of up to 32 steps of a ring change can cost two: a replica gains ranges, and
+    /// another one then refuses them.
+    private static final int ROUNDS_MAX = 100;
 
     /// With more, each replica would get many small files to compact.
     private static final int REPLICA_SETS_MAX = 12;
