@@ -15,6 +15,7 @@ import io.helenus.test.simulation.cluster.model.Residency;
 import io.helenus.test.simulation.cluster.model.Workload;
 import io.helenus.test.simulation.cluster.operator.BulkLoads;
 import io.helenus.test.simulation.cluster.operator.Configuration;
+import io.helenus.test.simulation.cluster.operator.Handovers;
 import io.helenus.test.simulation.cluster.operator.HeldUpgrade;
 import io.helenus.test.simulation.cluster.operator.Maintenance;
 import io.helenus.test.simulation.cluster.operator.ReplicationOptions;
@@ -89,6 +90,7 @@ final class Parts {
         all.addAll(RecoveryParts.all(scenario));
         // These draw last, because they depend on the other draws.
         all.addAll(beforeWorkloads, Procedures.all(scenario));
+        all.add(new Handovers(scenario));
         all.add(new ReplicationOptions(scenario));
         all.add(new LongLivedRows(scenario));
         all.add(new SiteFailover(scenario));

@@ -4,6 +4,8 @@ import static io.helenus.test.simulation.machine.World.SECOND;
 
 import io.helenus.commitlog.SegmentKind;
 import io.helenus.commitlog.files.NioLogFiles;
+import io.helenus.engine.cluster.ClusterNode;
+import io.helenus.engine.cluster.NodeState;
 import io.helenus.engine.config.Machine;
 import io.helenus.engine.config.Settings;
 import io.helenus.engine.node.Node;
@@ -310,6 +312,12 @@ public final class SimulatedNode {
 
     public boolean isServing() {
         return node != null;
+    }
+
+    /// A node serves from the first step of its bootstrap on.
+    public boolean hasJoined() {
+        ClusterNode self = isServing() ? scenario.cluster.state().node(hostId) : null;
+        return isServing() && (self == null || self.state().shown() != NodeState.JOINING);
     }
 
     public boolean isRetired() {

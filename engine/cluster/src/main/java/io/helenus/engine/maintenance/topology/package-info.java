@@ -63,7 +63,7 @@
 ///
 /// The next step opens about a write timeout before the current one is expected to have streamed, so the wait for earlier writes
 /// costs no time. The switch and the end of the last step are the entries that change the node's state. A crash repeats at most the
-/// step in progress. A paused operation keeps its step and stops streaming.
+/// step in progress. A paused operation keeps its step and stops streaming; it repeats that step when it is resumed.
 ///
 /// A step takes ranges from the source with the highest disk usage and traffic first, and gives each receiver the same part of its
 /// work. A leaving node's ranges go straight to their final replicas. An operation that lowers the number of replicas takes one step,
@@ -93,10 +93,15 @@
 /// | LWTs, transactions | the Paxos state and locks of its ranges are streamed before their rows; quorums include the pending replicas |
 /// | counters | shards move with the rows, and a new replica leads with a shard of its own |
 /// | change feeds | the change log moves with its table, with the sources' clocks and holds; a joiner that serves reads takes part in horizons |
-/// | views | a view and its base table switch by their own tokens; a view build in progress is checked again after each switch |
-/// | repair state | the ranges count as streamed, not as repaired; a repair that spans a switch of its range plans it again |
+/// | views | a view and its base table switch by their own tokens, and replicas are paired only if both rows have equally many; a view build in progress is checked again after each switch |
+/// | repair state | the ranges count as streamed, not as repaired; each segment of a repair takes the current replicas, and verifies nothing if these change or are pending |
 /// | cold storage | only the stubs of whole cold files move |
-/// | backups, the archive | each node stores the ranges whose reads it serves, so a joiner takes part from its first switch |
+/// | backups, the archive | each node stores the ranges whose reads it serves, so a joiner takes part from its first switch; a backup pins again after a switch during its cut, up to five times in all |
+/// | restores | a node whose ranges change restores those that it has gained, so a restore may end only with the operation |
+/// | bulk loads | the loader sends the gained ranges in a further round |
+/// | hints | those for a range that their target has lost go to its current replicas |
+/// | replication changes, failover, enabling transactions | they wait for the whole operation, also while it is paused |
+/// | a wiped or dead joiner | its bootstrap is taken back as a removal before its successor joins; never automatically if it has the only replica of a range |
 ///
 /// # Decommission and removenode
 ///

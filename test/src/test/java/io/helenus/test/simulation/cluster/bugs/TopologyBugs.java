@@ -23,6 +23,13 @@ final class TopologyBugs {
                             "return known != null && known.isStillOf(state)",
                             "return known == null || known.isStillOf(state)"),
                     KnownBug.of(
+                            "a step switches without streaming",
+                            8_200_002_375L,
+                            "batches one-replica bootstrap steps",
+                            "maintenance/topology/HandoverDriver.java",
+                            "streaming .apply(state, subject) .thenApply(",
+                            "(handover.remaining().isEmpty() ? streaming.apply(state, subject) : CompletableFuture.<Void>completedStage(null)).thenApply("),
+                    KnownBug.of(
                             "decommission does not hand over hints and batchlog",
                             5_000_588_013L,
                             "batches batches-at-any one-replica spare-nodes lossy-writes decommission !no-hints !short-grace",

@@ -9,6 +9,9 @@ public final class ExtendedDraws {
     /// From here on, tables may have a replication of their own.
     public static final long FIRST_TABLE_REPLICATION_SEED = 8_100_000_000L;
 
+    /// From here on, ring changes may take several steps.
+    public static final long FIRST_HANDOVER_SEED = 8_200_000_000L;
+
     private ExtendedDraws() {}
 
     public static boolean applyTo(Plan plan) {

@@ -3,8 +3,10 @@ package io.helenus.test.simulation.cluster.operator;
 import static io.helenus.test.simulation.machine.World.MILLI;
 import static io.helenus.test.simulation.machine.World.SECOND;
 
+import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.NodeOperation;
+import io.helenus.engine.cluster.NodeState;
 import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.schema.ReplicationGroup;
 import io.helenus.engine.util.json.Json;
@@ -22,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -76,6 +79,10 @@ public final class TopologyChanges implements Part {
             action.run(step);
             commands--;
         };
+    }
+
+    boolean hasCommands() {
+        return commands > 0;
     }
 
     @Override
@@ -155,7 +162,7 @@ public final class TopologyChanges implements Part {
         node.start();
         scenario.await(
                 "node does not join",
-                () -> node.isServing() || node.isRetired() ? null : node + " " + node.lastExit());
+                () -> node.hasJoined() || node.isRetired() ? null : node + " " + node.lastExit());
         if (node.isServing()) {
             step.exercised(node + " has joined");
         }
@@ -190,8 +197,15 @@ public final class TopologyChanges implements Part {
 
     private List<SimulatedNode> staying() {
         return cluster.nodes().stream()
-                .filter(node -> node.isMember() && !leaving.contains(node))
+                .filter(node -> node.isMember() && !leaving.contains(node) && !isHalfway(node))
                 .toList();
+    }
+
+    /// Whether a member has only some of its ranges. An abort may turn its bootstrap into a decommission.
+    private boolean isHalfway(SimulatedNode node) {
+        ClusterState state = cluster.state();
+        ClusterNode member = state.node(node.hostId());
+        return member != null && state.handoverOf(member) != null;
     }
 
     private void move(Step step) {
@@ -222,17 +236,35 @@ public final class TopologyChanges implements Part {
         }
     }
 
-    /// Destroys a node, if a quorum's writes and the metadata majority survive that.
+    /// Whether a quorum's writes and the metadata majority survive the loss of a node.
+    private boolean mayLoseNode() {
+        return staying().size() >= 3
+                && !cluster.isRestoring()
+                && cluster.state().members().size() >= 3
+                && cluster.leastReplicas() >= 2
+                && scenario.losses.isEmpty();
+    }
+
     private void lose(Step step, boolean replaces) {
-        List<SimulatedNode> staying = staying();
-        if (staying.size() < 3
-                || cluster.isRestoring()
-                || cluster.state().members().size() < 3
-                || cluster.leastReplicas() < 2
-                || !scenario.losses.isEmpty()) {
+        if (mayLoseNode()) {
+            destroy(step, step.chance.pick(staying()), replaces);
+        }
+    }
+
+    /// @param hostId null for a node that neither joins nor leaves
+    void loseHalfway(Step step, @Nullable UUID hostId) {
+        if (hostId == null) {
+            lose(step, step.chance.nextBoolean());
             return;
         }
-        SimulatedNode dead = step.chance.pick(staying);
+        for (SimulatedNode node : cluster.nodes()) {
+            if (hostId.equals(node.hostId()) && node.isMember() && mayLoseNode()) {
+                destroy(step, node, step.chance.nextBoolean());
+            }
+        }
+    }
+
+    private void destroy(Step step, SimulatedNode dead, boolean replaces) {
         hasLostNode = true;
         scenario.losses.anyWrite(dead);
         step.log(dead + " is destroyed");
@@ -246,7 +278,12 @@ public final class TopologyChanges implements Part {
                 "dead node stays in the ring",
                 () -> {
                     String error = "aborted";
-                    if (dead.isMember() && replaces) {
+                    if (dead.isMember() && replaces && isHalfway(dead) && isJoining(dead)) {
+                        SimulatedNode wiped = cluster.addReplacement(dead, true);
+                        wiped.settings.remove("replace_address");
+                        step.log("%s starts at the address of %s".formatted(wiped, dead));
+                        join(step, wiped);
+                    } else if (dead.isMember() && replaces && !isHalfway(dead)) {
                         SimulatedNode node =
                                 cluster.addReplacement(dead, step.chance.nextBoolean());
                         step.log(
@@ -270,6 +307,10 @@ public final class TopologyChanges implements Part {
                 });
         step.exercised(dead + " has left the ring");
         cluster.forget(dead);
+    }
+
+    private boolean isJoining(SimulatedNode node) {
+        return cluster.state().node(node.hostId()).state() == NodeState.JOINING;
     }
 
     /// Starts a spare or a wiped node. Where that must not act, as with two replicas, the operator names the dead node.
@@ -325,16 +366,18 @@ public final class TopologyChanges implements Part {
                 scenario.admin.get(node, "/v1/operations").body().objects("operations");
         if (!operations.isEmpty()) {
             Json.Members operation = step.chance.pick(operations);
-            command(
-                    step,
-                    node,
-                    "/v1/operations/abort",
-                    Json.object()
-                            .put(
-                                    "operation",
-                                    operation.text("operation").replace("replacement", "bootstrap"))
-                            .put("node", operation.text("host_id")));
+            abort(step, node, operation.text("operation"), operation.text("host_id"));
         }
+    }
+
+    void abort(Step step, SimulatedNode via, String operation, String hostId) {
+        command(
+                step,
+                via,
+                "/v1/operations/abort",
+                Json.object()
+                        .put("operation", operation.replace("replacement", "bootstrap"))
+                        .put("node", hostId));
     }
 
     /// May retire a data centre, and then decommissions one of its nodes at once.

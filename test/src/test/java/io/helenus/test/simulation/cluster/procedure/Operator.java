@@ -128,7 +128,12 @@ record Operator(Scenario scenario, SimulatedCluster cluster) {
         step.log("%s starts at %s %s".formatted(node, node.address(), node.settings));
         moving(() -> {
             node.start();
-            awaitServing(node);
+            scenario.await(
+                    "node does not join",
+                    () ->
+                            node.hasJoined() || node.isRetired()
+                                    ? null
+                                    : node + " " + node.lastExit());
         });
         step.log(node + " has joined");
     }
@@ -188,7 +193,7 @@ record Operator(Scenario scenario, SimulatedCluster cluster) {
 
     private void checkPermit(
             SimulatedNode node, List<SimulatedNode> unable, ReplicationGroup group) {
-        Placement placement = Placement.of(cluster.state().ring(), group.replication().onRing());
+        Placement placement = cluster.state().readPlacement(group.replication());
         int quorum = group.replication().totalFactor() / 2 + 1;
         for (int i = 0; i < placement.rangeCount(); i++) {
             var replicas = placement.naturalOfRange(i);
