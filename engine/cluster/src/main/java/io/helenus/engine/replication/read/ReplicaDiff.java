@@ -12,6 +12,7 @@ import io.helenus.sstable.model.MergeCursor;
 import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowCursor.Kind;
 import io.helenus.sstable.model.RowKeys;
+import io.helenus.sstable.model.RowReader;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -33,11 +34,13 @@ public final class ReplicaDiff {
         private final ReplicaNode replica;
         private final RowCursor cursor;
         private final Map<ByteBuffer, MutationWriter> mutations = new LinkedHashMap<>();
-        private final @Nullable ReversedEntries buffered = reversed ? new ReversedEntries() : null;
+        private final @Nullable ReversedEntries buffered;
         private boolean isAtEnd;
 
         Side(ReplicaNode replica, ReadResponseCursor response) {
             this.replica = replica;
+            int deciding = erasure.purgesDeadViewRows() ? erasure.deciding() : RowReader.ALL;
+            buffered = reversed ? new ReversedEntries(deciding) : null;
             cursor = erasure.withoutDeadViewRows(response);
             isAtEnd = cursor.next() == Kind.END;
         }

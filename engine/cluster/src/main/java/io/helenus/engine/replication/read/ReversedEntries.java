@@ -3,6 +3,7 @@ package io.helenus.engine.replication.read;
 import io.helenus.sstable.model.ElementView;
 import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowKeys;
+import io.helenus.sstable.model.RowReader;
 import io.helenus.sstable.model.RowView;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -10,12 +11,19 @@ import java.util.List;
 import java.util.function.BiConsumer;
 
 /// Buffers the entries that a replica is missing in a reversed read. A reversed merge emits elements before the tombstone
-/// that shadows them. Replicas discard such elements at different times, so they need no read repair. One thread.
+/// that shadows them, or that marks their view row as dead. Replicas discard such elements at different times, so they need no read
+/// repair. One thread.
 final class ReversedEntries {
     private final List<byte[]> keys = new ArrayList<>();
     private final List<byte[]> values = new ArrayList<>();
     private final RowView row = new RowView();
     private final ElementView element = new ElementView();
+    private final int deciding;
+
+    /// @param deciding the column whose tombstone lets a row's values be purged; [RowReader#ALL] for none
+    ReversedEntries(int deciding) {
+        this.deciding = deciding;
+    }
 
     void add(RowCursor entry) {
         int key = entry.keyOffset();
@@ -34,8 +42,13 @@ final class ReversedEntries {
             kept--;
         }
         long deletion = deletionTimestamp(entry);
+        boolean isDead = isDeadViewRow(entry);
         for (int i = kept; i < keys.size(); i++) {
-            if (deletion == RowCursor.NO_DELETION || timestamp(values.get(i)) > deletion) {
+            element.wrap(values.get(i), 0, values.get(i).length);
+            boolean isPurged =
+                    isDead && !element.isColumnDeletion() && !element.cell().isTombstone();
+            if (!isPurged
+                    && (deletion == RowCursor.NO_DELETION || element.timestamp() > deletion)) {
                 keys.set(kept, keys.get(i));
                 values.set(kept++, values.get(i));
             }
@@ -51,8 +64,17 @@ final class ReversedEntries {
         }
     }
 
-    private long timestamp(byte[] value) {
-        return element.wrap(value, 0, value.length).timestamp();
+    private boolean isDeadViewRow(RowCursor entry) {
+        if (deciding == RowReader.ALL || entry.kind() != RowCursor.Kind.ROW) {
+            return false;
+        }
+        row.wrap(entry.valueArray(), entry.valueOffset(), entry.valueLength());
+        while (row.nextCell()) {
+            if (row.cell().columnId() == deciding) {
+                return row.cell().isTombstone();
+            }
+        }
+        return false;
     }
 
     private long deletionTimestamp(RowCursor entry) {
