@@ -12,8 +12,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/// Enforces `purge_within_seconds` for the files of one table. A *purge* flushes the table, merges all its SSTables and rewrites its
-/// manifest. One begins twice within the limit, which leaves half of it for the work. Planning's thread, except for [#miss].
+/// Enforces [io.helenus.engine.storage.Erasure#deadlineSeconds] for the files of one table. A *purge* flushes the table, merges all its
+/// SSTables and rewrites its manifest. One begins twice within the limit, which leaves half of it for the work. Planning's thread, except
+/// for [#miss].
 final class PurgeDeadline {
     private static final long RETRY_SECONDS = 120;
     private static final long UNKNOWN = -1;
@@ -49,9 +50,7 @@ final class PurgeDeadline {
         // The batchlog and the Paxos state have mutations of all tables, which they keep for up to
         // half of the limit.
         long within =
-                store.name().keyspace().equals(SchemaNames.SYSTEM)
-                        ? shortestSeconds / 2
-                        : store.settings().erasure().withinSeconds();
+                isSystem() ? shortestSeconds / 2 : store.settings().erasure().deadlineSeconds();
         if (within == 0) {
             return;
         }
@@ -77,6 +76,10 @@ final class PurgeDeadline {
     void miss() {
         retrySeconds = table.nowSeconds() + RETRY_SECONDS;
         isMissed = true;
+    }
+
+    private boolean isSystem() {
+        return store.name().keyspace().equals(SchemaNames.SYSTEM);
     }
 
     private Manifest manifest() {
@@ -116,12 +119,15 @@ final class PurgeDeadline {
     /// An expired cell counts at once: a merge replaces it by a tombstone, which has no value.
     private boolean mayHaveDeadData(long now) {
         List<SSTable> files = table.readable();
-        return FileRuns.of(files).count() > 1
-                || store.settings().dropped() != null
-                || files.stream()
-                        .anyMatch(file ->
-                                file.reader().hasBorrowedDictionary()
-                                        || file.reader().metadata().minDropTime() <= now);
+        if (files.stream().anyMatch(file -> file.reader().metadata().minDropTime() <= now)) {
+            return true;
+        }
+        // Otherwise the deadline is for dead view rows, and each has a tombstone or has expired.
+        boolean erasesAll = isSystem() || store.settings().erasure().isBounded();
+        return erasesAll
+                && (FileRuns.of(files).count() > 1
+                        || store.settings().dropped() != null
+                        || files.stream().anyMatch(file -> file.reader().hasBorrowedDictionary()));
     }
 
     private void end(boolean isComplete) {
@@ -152,7 +158,7 @@ final class PurgeDeadline {
             listener.onPlanFailure(
                     store,
                     new UncheckedIOException(
-                            "Cannot rewrite the manifest for purge_within_seconds", e));
+                            "Cannot store the time of the last purge in the manifest", e));
         }
     }
 }

@@ -6,6 +6,7 @@ import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowReader;
 import java.util.Collection;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 
 /// Which deleted data of a table leaves the disk early: all of it within the option `purge_within_seconds`, and the values of dead view
 /// rows at the next compaction.
@@ -13,8 +14,14 @@ import java.util.function.BooleanSupplier;
 /// @param withinSeconds 0 for no bound
 /// @param deciding see [io.helenus.sstable.model.PurgeRules#deciding]
 /// @param isAtLevelTen whether the cluster has that feature level
-public record Erasure(long withinSeconds, int deciding, BooleanSupplier isAtLevelTen) {
-    public static final Erasure NONE = new Erasure(0, RowReader.ALL, () -> false);
+/// @param deadRowSeconds how long a dead view row may keep its values before a returning base row could revive a deleted one; 0 for no
+///     bound. It changes with the ring
+public record Erasure(
+        long withinSeconds,
+        int deciding,
+        BooleanSupplier isAtLevelTen,
+        LongSupplier deadRowSeconds) {
+    public static final Erasure NONE = new Erasure(0, RowReader.ALL, () -> false, () -> 0);
 
     /// The bound of the files that these tables share; 0 if none of them has one.
     public static long shortestSeconds(Collection<TableStore> tables) {
@@ -27,6 +34,14 @@ public record Erasure(long withinSeconds, int deciding, BooleanSupplier isAtLeve
 
     public boolean isBounded() {
         return withinSeconds > 0;
+    }
+
+    /// The shorter of the two bounds, which compaction has to meet; 0 for none.
+    public long deadlineSeconds() {
+        long deadRows = purgesDeadViewRows() ? deadRowSeconds.getAsLong() : 0;
+        return isBounded() && deadRows > 0
+                ? Math.min(withinSeconds, deadRows)
+                : Math.max(withinSeconds, deadRows);
     }
 
     /// Whether the table is a view whose dead rows lose their values without a grace period. A node of release 1.3 would see them as

@@ -56,6 +56,11 @@
 /// - Merkle trees and read repair ignore them ([io.helenus.engine.storage.read.DeadViewRows]). Replicas that compact at different times
 ///   are equal, and a repair that revives a row sends its values too.
 ///
+/// `StaleViewRows` sees only local view rows. With more nodes than replicas, the values therefore have to be gone before the base table
+/// can purge a tombstone that is newer than the move: compaction has the base table's `gc_grace_seconds` as a deadline for them
+/// ([io.helenus.engine.storage.Erasure#deadRowSeconds]). A rule in the merge cannot replace that. A compaction may meet the old values
+/// and the new marker without the tombstone between them, and then cannot tell them from values that a repair left in place.
+///
 /// A view's `WHERE` clause filters on the base table's key, so a row either always or never matches it.
 @NullMarked
 package io.helenus.engine.replication.view;

@@ -16,9 +16,12 @@ import io.helenus.test.simulation.cluster.directed.Script;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -41,6 +44,10 @@ final class FormerViewKeysTest {
     private static final String SET_G = "UPDATE base SET g = ? WHERE k = ?";
     private static final int GROUPS = 3;
     private static final int KEYS = 12;
+    private static final long DAY = 86_400 * SECOND;
+
+    /// A base row's key `k` under the view key `g`.
+    private record ViewKey(String view, int g, int k) {}
 
     private static List<SSTable> files(Script script, SimulatedNode node, String table) {
         return script.table(node, table).sstables().stream()
@@ -157,6 +164,104 @@ final class FormerViewKeysTest {
                 "aCompactionKeepsTheValuesOfARowThatHasReturnedInAnotherSSTable");
     }
 
+    @Test
+    @Tag("ci")
+    void readRepairRestoresNoPurgedElementsInEitherOrder(Script script) {
+        script.start(2, BASE, BY_G);
+        for (int k = 0; k < 3; k++) {
+            script.execute(ALL, "UPDATE base SET g = 1, m[1] = 1 WHERE k = ?", k);
+        }
+        script.execute(ALL, SET_G, 2, 1);
+        script.awaitReplay();
+        script.postAll("/v1/flush");
+        SimulatedNode node = script.node(0);
+        compact(script, node, files(script, node, "by_g"));
+
+        for (String order : List.of("ASC", "DESC")) {
+            assertThat(script.execute(ALL, "SELECT k, m FROM by_g WHERE g = 1 ORDER BY k " + order))
+                    .hasSize(2);
+            assertThat(script.table(node, "by_g").isClean())
+                    .as("nothing was repaired by a read in %s order", order)
+                    .isTrue();
+        }
+    }
+
+    @Test
+    @Tag("extended")
+    void aReversedReadThatIgnoresTheMarkerRestoresElements() throws IOException {
+        Directed.assertExposes(
+                KnownBug.of(
+                        "a reversed read repairs the elements of dead view rows",
+                        0,
+                        "",
+                        "replication/read/ReversedEntries.java",
+                        "isDead = isDeadViewRow(entry)",
+                        "isDead = false"),
+                "in DESC order",
+                getClass(),
+                "readRepairRestoresNoPurgedElementsInEitherOrder");
+    }
+
+    /// The base table has purged the tombstones, and one view replica is paired with a base replica that cannot see its row.
+    @ParameterizedTest
+    @Tag("ci")
+    @ValueSource(strings = {"SizeTiered", "TimeWindow"})
+    void aRowThatReturnsAfterTheGracePeriodHasNoDeletedValues(String strategy, Script script) {
+        script.start(
+                4,
+                BASE + " WITH tombstone_gc = {'mode': 'timeout'}",
+                BY_G + " WITH compaction = {'class': '" + strategy + "CompactionStrategy'}");
+        SimulatedNode outsider = script.topology.nonReplica(7);
+        int g =
+                IntStream.range(0, 100)
+                        .filter(each -> script.topology.replicas(each).contains(outsider))
+                        .findFirst()
+                        .orElseThrow();
+        script.execute(ALL, "UPDATE base SET g = ?, x = 1, m[1] = 1, m[2] = 2 WHERE k = 7", g);
+        script.postAll("/v1/flush");
+        advanceClocks(script, 2);
+        script.execute(ALL, SET_G, -1, 7);
+        script.execute(ALL, "DELETE x, m[1] FROM base WHERE k = 7");
+        advanceClocks(script, 7);
+        advanceClocks(script, 13);
+        for (SimulatedNode node : script.nodes()) {
+            Json.Members base =
+                    Json.object().put("keyspace", "ks").putTexts("tables", List.of("base"));
+            script.post(node, "/v1/flush", base);
+            script.post(node, "/v1/compact", base);
+        }
+
+        script.execute(ALL, SET_G, g, 7);
+        script.awaitReplay();
+        for (SimulatedNode node : script.topology.replicas(g)) {
+            assertThat(script.execute(node, ONE, "SELECT x, m[1], m[2] FROM by_g WHERE g = ?", g))
+                    .hasToString("[[null, null, 2]]");
+        }
+    }
+
+    /// Then leaves time for the compactions that have become due.
+    private static void advanceClocks(Script script, int day) {
+        script.nodes().forEach(node -> node.host.setClockError(day * DAY));
+        script.sleep(70 * SECOND);
+    }
+
+    @Test
+    @Tag("extended")
+    void withoutADeadlineDeletedValuesReappear() throws IOException {
+        Directed.assertExposes(
+                KnownBug.of(
+                        "dead view rows have no deadline",
+                        0,
+                        "",
+                        "storage/Erasure.java",
+                        "deadRowSeconds.getAsLong()",
+                        "0"),
+                "[[1, 1, 2]]",
+                getClass(),
+                "aRowThatReturnsAfterTheGracePeriodHasNoDeletedValues",
+                "SizeTiered");
+    }
+
     @ParameterizedTest
     @Tag("ci")
     @ValueSource(ints = {1, 2})
@@ -166,6 +271,7 @@ final class FormerViewKeysTest {
         if (!hasHints) {
             script.disableHints();
         }
+        Set<ViewKey> onOneReplica = new HashSet<>();
         script.start(seed % 5 == 0 ? 1 : 4, BASE, BY_G, ITEMS, BY_ITEM);
         script.postAll("/v1/autocompaction/disable");
         for (int step = 0; step < 300; step++) {
@@ -194,7 +300,7 @@ final class FormerViewKeysTest {
                                                 view,
                                                 random.nextInt(GROUPS),
                                                 random.nextBoolean() ? "ASC" : "DESC"));
-                default -> write(script, random, step);
+                default -> write(script, random, step, onOneReplica);
             }
             script.sleep(50 * MILLI);
         }
@@ -203,13 +309,14 @@ final class FormerViewKeysTest {
         repair(script, "base", "items");
         script.awaitReplay();
         script.sleep(5 * SECOND); // all TTLs
-        // Read repair can spread a row that only one base replica had. Without hints, only its
-        // paired view replica deletes it.
-        assertReplicasMatch(script, hasHints);
+        // Batchlog replay and read repair spread a view key that only one base replica had. Without
+        // hints the others never see it, so only the paired view replica deletes it before a
+        // repair.
+        assertReplicasMatch(script, hasHints ? Set.of() : onOneReplica);
         script.postAll("/v1/flush");
         script.post(script.node(0), "/v1/compact");
         repair(script, "by_g", "by_item");
-        assertReplicasMatch(script, true);
+        assertReplicasMatch(script, Set.of());
     }
 
     @ParameterizedTest
@@ -224,7 +331,9 @@ final class FormerViewKeysTest {
     }
 
     /// Keys retire over time, so that later writes do not overwrite what went wrong.
-    private static void write(Script script, Random random, int step) {
+    ///
+    /// @param onOneReplica gets the view keys that are written to a single base replica
+    private static void write(Script script, Random random, int step, Set<ViewKey> onOneReplica) {
         int k = step * (KEYS - 2) / 300 + random.nextInt(2);
         int g = random.nextInt(GROUPS);
         // A quarter of the writes is late, and ties are frequent among these.
@@ -246,6 +355,9 @@ final class FormerViewKeysTest {
                 };
         List<SimulatedNode> replicas = script.topology.replicas(k);
         if (random.nextInt(3) == 0) {
+            if (change.contains("SET g") || change.contains("SET item")) {
+                onOneReplica.add(new ViewKey(change.contains("SET g") ? "by_g" : "by_item", g, k));
+            }
             script.writeOnlyTo(
                     replicas.get(random.nextInt(replicas.size())), change + " WHERE k = " + k);
         } else {
@@ -259,32 +371,32 @@ final class FormerViewKeysTest {
         return (seconds - random.nextInt(2)) * 1_000_000;
     }
 
-    private static void assertReplicasMatch(Script script, boolean isExact) {
-        List<List<Object>> base = script.execute(ALL, "SELECT g, k, x, m FROM base");
+    /// @param undeleted the only rows that a replica may have beyond those of the base table
+    private static void assertReplicasMatch(Script script, Set<ViewKey> undeleted) {
+        List<List<Object>> base = script.execute(ALL, "SELECT k, g, x, m FROM base");
         List<List<Object>> items = script.execute(ALL, "SELECT k, item FROM items");
         for (int group = 0; group < GROUPS; group++) {
             Integer g = group;
             for (SimulatedNode node : script.topology.replicas(g)) {
                 assertRows(
-                        script.execute(node, ONE, "SELECT g, k, x, m FROM by_g WHERE g = " + g),
-                        base.stream().filter(row -> g.equals(row.getFirst())).toList(),
-                        isExact);
+                        script.execute(node, ONE, "SELECT k, g, x, m FROM by_g WHERE g = " + g),
+                        base.stream().filter(row -> g.equals(row.get(1))).toList(),
+                        k -> undeleted.contains(new ViewKey("by_g", g, k)));
             }
             String attribute = "\"g\":{\"N\":\"" + g;
             for (SimulatedNode node : script.nodes()) {
                 assertRows(
                         script.execute(node, ONE, "SELECT k, item FROM by_item WHERE g = " + g),
                         items.stream().filter(row -> row.toString().contains(attribute)).toList(),
-                        isExact);
+                        k -> undeleted.contains(new ViewKey("by_item", g, k)));
             }
         }
     }
 
     private static void assertRows(
-            List<List<Object>> view, List<List<Object>> base, boolean isExact) {
-        assertThat(base).isSubsetOf(view);
-        if (isExact) {
-            assertThat(view).hasSameSizeAs(base);
-        }
+            List<List<Object>> view, List<List<Object>> base, IntPredicate mayBeExtra) {
+        assertThat(view)
+                .filteredOn(row -> base.contains(row) || !mayBeExtra.test((Integer) row.getFirst()))
+                .containsExactlyInAnyOrderElementsOf(base);
     }
 }
