@@ -175,6 +175,7 @@ class Server:
         return self
 
     def ready(self, seconds: int = DEADLINE_SECONDS) -> Self:
+        """Returns when the node serves clients. A join that takes steps goes on after that."""
         def is_ready() -> bool:
             assert self.is_running(), f"{self.address} exited: {self.output.read_text()}"
             return "Helenus is ready" in self.output.read_text()

@@ -33,7 +33,8 @@ ROWS = 3000
 USER, PASSWORD = "cassandra", os.urandom(12).hex()
 LOGIN = PlainTextAuthProvider(USER, PASSWORD)
 SETTINGS = ("authenticator=PasswordAuthenticator", "authorizer=CassandraAuthorizer",
-            "metadata_member_replace_after=6s", "write_request_timeout=1500ms")
+            "metadata_member_replace_after=6s", "write_request_timeout=1500ms",
+            "handover_steps=1")  # throttled operations would take steps, which handover.py tests
 # An operation that is to be aborted, inspected or killed streams this slowly, so it cannot end first.
 SLOW_BYTES_PER_SECOND = 10_240
 SLOW = "stream_throughput_outbound=%dKiB/s" % (SLOW_BYTES_PER_SECOND // 1024)

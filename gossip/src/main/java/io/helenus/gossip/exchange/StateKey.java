@@ -38,7 +38,9 @@ public enum StateKey {
     /// `periodic` if the node acknowledges writes before their fsync. Otherwise absent, as on releases up to 1.3.
     COMMITLOG_SYNC(17),
     /// `open` if the node serves clients or nodes beyond loopback without authentication. Otherwise absent.
-    ACCESS(18);
+    ACCESS(18),
+    /// The disk space that cleanup has freed during the topology operation in progress. Absent or empty without one.
+    FREED_SPACE(19);
 
     private static final StateKey[] BY_NUMBER = new StateKey[values().length + 1];
 

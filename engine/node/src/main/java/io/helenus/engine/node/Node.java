@@ -24,6 +24,7 @@ import io.helenus.engine.maintenance.failover.FailoverFence;
 import io.helenus.engine.maintenance.repair.RepairSettings;
 import io.helenus.engine.maintenance.standby.StandbyNodes;
 import io.helenus.engine.maintenance.topology.Membership;
+import io.helenus.engine.maintenance.topology.RangeMovements;
 import io.helenus.engine.node.access.NetworkAccess;
 import io.helenus.engine.node.automation.AutomationSettings;
 import io.helenus.engine.node.automation.NodeAutomation;
@@ -63,6 +64,7 @@ import io.helenus.engine.server.admin.service.FailoverService;
 import io.helenus.engine.server.admin.service.TaskStatusService;
 import io.helenus.engine.server.admin.service.UpgradeService;
 import io.helenus.engine.server.automation.DriverRingRefresh;
+import io.helenus.engine.server.automation.HandoverStatus;
 import io.helenus.engine.server.automation.RollbackRecovery;
 import io.helenus.engine.server.automation.SafeStop;
 import io.helenus.engine.server.diagnostics.DiagnosticsService;
@@ -247,9 +249,10 @@ public final class Node implements AutoCloseable {
         addReports();
         StandbyNodes standby = automation.standby();
         var safety = services.add(JOBS, newSafetyNotices(isOpen));
-        List<LocalState> states = List.of(standby, safety);
+        var handovers = services.add(JOBS, new HandoverStatus(node, this::freedByCleanup));
+        List<LocalState> states = List.of(standby, safety, handovers);
         List<GossipListener> listeners =
-                List.of(replicas, rollback, hints, node.disks(), standby, safety);
+                List.of(replicas, rollback, hints, node.disks(), standby, safety, handovers);
         peers.wire(node, local, views.status(), repair.service(), states, listeners, pacer, fence);
         services.add(JOBS, new NodeSettings(node, peers.transfers()));
         upkeep.finishBatches(node.coordinator(), transactions());
@@ -267,6 +270,11 @@ public final class Node implements AutoCloseable {
         services.add(JOBS, new UpgradeService(node));
         services.add(JOBS, newHistory());
         services.add(JOBS, newDiagnostics());
+    }
+
+    private long freedByCleanup() {
+        RangeMovements movements = peers.movements();
+        return movements == null ? 0 : movements.freedBytes();
     }
 
     private DiskMeter newDiskMeter() {

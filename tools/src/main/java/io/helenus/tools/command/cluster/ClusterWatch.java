@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -22,6 +23,10 @@ final class ClusterWatch {
     record Seen(boolean up, String state, boolean ready) {
         boolean isGood() {
             return up && state.equals("NORMAL") && ready;
+        }
+
+        boolean isServingJoiner() {
+            return up && state.equals("JOINING") && ready;
         }
 
         @Override
@@ -143,16 +148,21 @@ final class ClusterWatch {
         return new View(answer.whole("epoch"), nodes);
     }
 
-    /// Why the nodes do not agree yet that all of them are up and normal; nothing if they do.
+    /// Why the nodes do not agree yet that all of them are up and serve clients; nothing if they do.
     ///
     /// @param whole whether these are all nodes of the cluster
     Optional<String> disagreement(List<LocalNode> nodes, boolean whole) {
         Set<Long> epochs = new HashSet<>();
+        Map<String, View> views = new HashMap<>();
         for (LocalNode from : nodes) {
             View view = view(from).orElse(null);
             if (view == null) {
                 return Optional.of(from.address() + " does not answer");
             }
+            views.put(from.address(), view);
+        }
+        for (LocalNode from : nodes) {
+            View view = Objects.requireNonNull(views.get(from.address()));
             epochs.add(view.epoch());
             for (LocalNode to : nodes) {
                 Seen seen = view.nodes().get(to.address());
@@ -160,7 +170,10 @@ final class ClusterWatch {
                     return Optional.of(
                             "%s does not know %s".formatted(from.address(), to.address()));
                 }
-                if (!seen.isGood()) {
+                // A large join goes on after its node has begun to serve clients.
+                Seen own =
+                        Objects.requireNonNull(views.get(to.address())).nodes().get(to.address());
+                if (!seen.isGood() && !(seen.isServingJoiner() && seen.equals(own))) {
                     return Optional.of(
                             "%s sees %s as %s".formatted(from.address(), to.address(), seen));
                 }

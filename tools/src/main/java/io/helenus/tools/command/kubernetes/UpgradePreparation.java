@@ -27,8 +27,8 @@ record UpgradePreparation(
         orphanPods();
     }
 
-    /// A decommissioned node is not ready. Nor is a joining one, but writes count it as a pending replica: rolling back a
-    /// growth in all zones would leave no quorum. A crashed node is not ready either, and still a replica.
+    /// A decommissioned node is not ready. Nor is a joining one before its first step, but writes count it as a pending replica:
+    /// rolling back a growth in all zones would leave no quorum. A crashed node is not ready either, and still a replica.
     private void requireDecommissioned() throws IOException, InterruptedException {
         List<Pod> dropped =
                 release.pods().stream().filter(pod -> !pods.contains(pod.name())).toList();
@@ -36,7 +36,7 @@ record UpgradePreparation(
                 dropped,
                 Pod::isReady,
                 "still own data",
-                "Run 'nodetool decommission' in each, and wait until it is no longer ready");
+                "Run 'nodetool decommission' in each, or 'nodetool abortbootstrap' if it is still joining, and wait until it is no longer ready");
         String advice =
                 "Decommission each once it is ready, or run 'nodetool %s'. If 'nodetool status' does not list them, remove them with 'kubectl scale'";
         refuse(

@@ -85,8 +85,7 @@ final class MembershipCommands {
                                         ? "Removed node %s. %s"
                                                 .formatted(hostId, TopologyCommands.REPAIR_ADVICE)
                                         : NO_REMOVAL);
-                case "abort" ->
-                        out.println("Aborted the removal of node " + response.text("aborted"));
+                case "abort" -> TopologyCommands.printAborted("removal", response, out);
                 default -> {}
             }
         }

@@ -11,6 +11,8 @@ import java.util.List;
 /// The progress of streaming, as `netstats` and `status` print it. Stateless.
 final class StreamReport {
     private static final String MEMBER = "streams";
+    private static final String HANDOVERS = "handovers";
+    private static final String STEP = "  Streaming now: ";
 
     private StreamReport() {}
 
@@ -25,10 +27,47 @@ final class StreamReport {
     }
 
     private static Json.Members with(Json.Members response, AdminClient node, String path) {
+        Json.Members extended = response;
         try {
-            return response.put(MEMBER, node.get(path));
+            extended = extended.put(MEMBER, node.get(path));
+            return extended.put(
+                    HANDOVERS,
+                    new Json.Items(
+                            List.copyOf(node.get("/v1/operations/handovers").objects(HANDOVERS))));
         } catch (AdminFailure _) {
-            return response; // a node without a storage port has no such route
+            return extended; // a node without a storage port, or of release 1.3, lacks a route
+        }
+    }
+
+    /// Prints a line for each operation that takes steps.
+    ///
+    /// @return whether there is one, so that a stream shows only its current step
+    private static boolean printHandovers(Json.Members response, PrintWriter out) {
+        List<Json.Members> handovers =
+                response.get(HANDOVERS) == null ? List.of() : response.objects(HANDOVERS);
+        for (Json.Members each : handovers) {
+            StringBuilder line =
+                    new StringBuilder(
+                            "Handover for the %s of %s: %s%% of the token ranges"
+                                    .formatted(
+                                            each.text("operation"),
+                                            String.join(", ", each.texts("addresses")),
+                                            (int) each.real("handed_over_percent")));
+            // A leaving node keeps its files, and a dead one has none.
+            if (each.text("operation").equals("bootstrap")) {
+                line.append(
+                        ", %s freed on the old replicas"
+                                .formatted(Sizes.text(each.whole("freed_bytes"))));
+            }
+            appendTimeLeft(each, line);
+            out.println(each.bool("paused") ? line + ", paused" : line);
+        }
+        return !handovers.isEmpty();
+    }
+
+    private static void appendTimeLeft(Json.Members progress, StringBuilder line) {
+        if (progress.get("seconds_left") instanceof Json.Whole(long seconds)) {
+            line.append(", about ").append(time(Duration.ofSeconds(seconds))).append(" left");
         }
     }
 
@@ -36,10 +75,11 @@ final class StreamReport {
         if (!(response.get(MEMBER) instanceof Json.Members streams)) {
             return;
         }
+        String prefix = printHandovers(response, out) ? STEP : "";
         if (streams.objects("receiving").isEmpty() && streams.objects("sending").isEmpty()) {
             out.println("Not sending any streams.");
         }
-        streams.objects("receiving").forEach(each -> print(each, "", out));
+        streams.objects("receiving").forEach(each -> print(prefix, each, "", out));
         for (Json.Members each : streams.objects("sending")) {
             out.println(
                     "Sending table %s to %s: %s of the current segment"
@@ -61,15 +101,17 @@ final class StreamReport {
     static void printCluster(Json.Members response, PrintWriter out) {
         if (response.get(MEMBER) instanceof Json.Members streams) {
             List<Json.Members> receiving = streams.objects("receiving");
-            receiving.forEach(each -> print(each, " by " + each.text("address"), out));
+            String prefix = printHandovers(response, out) ? STEP : "";
+            receiving.forEach(each -> print(prefix, each, " by " + each.text("address"), out));
             printPacing(streams, out);
         }
     }
 
-    private static void print(Json.Members stream, String receiver, PrintWriter out) {
+    private static void print(
+            String prefix, Json.Members stream, String receiver, PrintWriter out) {
         long done = stream.whole("bytes_done");
         long total = stream.whole("bytes_total");
-        StringBuilder line = new StringBuilder(stream.text("operation")).append(": ");
+        StringBuilder line = new StringBuilder(prefix + stream.text("operation")).append(": ");
         if (total == 0) {
             line.append(Sizes.text(stream.whole("bytes_received")))
                     .append(" received")
@@ -87,9 +129,7 @@ final class StreamReport {
         if (stream.get("bytes_per_second") instanceof Json.Whole(long rate)) {
             line.append(", ").append(Sizes.text(rate)).append("/s");
         }
-        if (stream.get("seconds_left") instanceof Json.Whole(long seconds)) {
-            line.append(", about ").append(time(Duration.ofSeconds(seconds))).append(" left");
-        }
+        appendTimeLeft(stream, line);
         out.println(line);
         if (stream.get("error") instanceof Json.Text(String error)) {
             out.println("    Waiting: " + error);

@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// The commands that move a token, abort topology operations, and deal with lost nodes.
+/// The commands that move a token, pause and abort topology operations, and deal with lost nodes.
 final class TopologyCommands {
     static final String REPAIR_ADVICE =
             "Its token ranges were not re-replicated: reads may miss data until they are repaired ('nodetool repair' on each node).";
@@ -25,6 +25,8 @@ final class TopologyCommands {
                         "Remove a dead node without re-replicating its data. A last resort if removenode cannot finish.")
                 .required("node", "ADDRESS", String.class, "The node's IP address or host id.")
                 .printsLine("Removed node %s. " + REPAIR_ADVICE, "removed");
+        commands.add(PauseHandover.class);
+        commands.add(ResumeHandover.class);
         commands.add(AbortBootstrap.class);
         commands.add(AbortDecommission.class);
         commands.add(AbortMove.class);
@@ -69,6 +71,72 @@ final class TopologyCommands {
                 Json.object().put("operation", operation).put("node", subject));
     }
 
+    static void printAborted(String operation, Json.Members response, PrintWriter out) {
+        out.println("Aborted the %s of node %s".formatted(operation, response.text("aborted")));
+        if (response.get("continues_as") instanceof Json.Text(String reversal)) {
+            String effect =
+                    switch (reversal) {
+                        case "bootstrap" ->
+                                "The node now streams back the token ranges that it had handed over. Keep it running until it is normal";
+                        case "decommission" ->
+                                "The node now streams back the token ranges that it had taken over. Keep it running until it has left";
+                        default ->
+                                "The other replicas now stream the token ranges that the node had taken over";
+                    };
+            out.println(
+                    "%s: 'nodetool status' shows this as a %s, which runs in the background."
+                            .formatted(effect, reversal));
+        }
+    }
+
+    /// Pauses or resumes an operation, through any node.
+    abstract static class Pause extends NodeAction {
+        @Option(
+                names = "--node",
+                paramLabel = "NODE",
+                description =
+                        "The host id or IP address of the node that joins or leaves, if there are several operations.")
+        private @Nullable String subject;
+
+        private final String path;
+
+        Pause(String path) {
+            this.path = path;
+        }
+
+        @Override
+        final Json.Members send(AdminClient node) throws AdminFailure {
+            return node.post(path, Json.object().put("node", subject));
+        }
+
+        @Override
+        final void print(Json.Members response, PrintWriter out) {
+            String format =
+                    response.bool("paused")
+                            ? "Paused the %s of node %s; 'nodetool resumehandover' resumes it"
+                            : "Resumed the %s of node %s";
+            out.println(format.formatted(response.text("operation"), response.text("address")));
+        }
+    }
+
+    @Command(
+            name = "pausehandover",
+            description =
+                    "Stop the streaming of a bootstrap, replacement, decommission or removal. The token ranges that it has"
+                            + " handed over stay with their new replicas.")
+    static final class PauseHandover extends Pause {
+        PauseHandover() {
+            super("/v1/operations/pause");
+        }
+    }
+
+    @Command(name = "resumehandover", description = "Resume an operation after pausehandover.")
+    static final class ResumeHandover extends Pause {
+        ResumeHandover() {
+            super("/v1/operations/resume");
+        }
+    }
+
     @Command(
             name = "move",
             description = "Move this node, which must have a single token, to another token.")
@@ -105,13 +173,14 @@ final class TopologyCommands {
 
         @Override
         final void print(Json.Members response, PrintWriter out) {
-            out.println("Aborted the %s of node %s".formatted(operation, response.text("aborted")));
+            printAborted(operation, response, out);
         }
     }
 
     @Command(
             name = "abortbootstrap",
-            description = "Abort a bootstrap or replacement; the joining node stops.")
+            description =
+                    "Abort a bootstrap or replacement. The joining node stops or, if it already serves token ranges, streams them back and leaves.")
     static final class AbortBootstrap extends Abort {
         AbortBootstrap() {
             super("bootstrap");
@@ -120,7 +189,8 @@ final class TopologyCommands {
 
     @Command(
             name = "abortdecommission",
-            description = "Abort a decommission; the node keeps its token ranges.")
+            description =
+                    "Abort a decommission. The node stays, and streams back the token ranges that it has handed over.")
     static final class AbortDecommission extends Abort {
         AbortDecommission() {
             super("decommission");

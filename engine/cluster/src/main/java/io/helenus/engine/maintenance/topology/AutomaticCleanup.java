@@ -37,6 +37,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -65,6 +66,7 @@ final class AutomaticCleanup {
     private final Compactions compactions;
     private final ReplicaErasure erasure;
     private final UUID self;
+    private final AtomicLong freedBytes = new AtomicLong();
     private final BackgroundTask task;
     private final StaleRanges stale; // guarded by this, as the rest
     private final Set<String> dropping = new HashSet<>(); // group ids; never iterated
@@ -109,6 +111,11 @@ final class AutomaticCleanup {
         AutomaticCleanup cleanup = new AutomaticCleanup(environment, compactions, erasure, files);
         cleanup.resume();
         return cleanup;
+    }
+
+    /// Since the node started.
+    long freedBytes() {
+        return freedBytes.get();
     }
 
     private synchronized void resume() {
@@ -468,7 +475,7 @@ final class AutomaticCleanup {
         for (TableSchema schema : due.isEmpty() ? List.<TableSchema>of() : group.storedTables()) {
             switch (environment.storage().lookup(schema.id())) {
                 case Lookup.Open(TableStore table) ->
-                        logRemoved(
+                        recordRemoved(
                                 table,
                                 TopologyChangeDriver.await(
                                         compactions.partialCleanup(table, allBut(due))));
@@ -495,6 +502,11 @@ final class AutomaticCleanup {
             }
         }
         return isComplete;
+    }
+
+    private void recordRemoved(TableStore table, Compactions.Outcome outcome) {
+        freedBytes.addAndGet(Math.max(0, outcome.bytesIn() - outcome.bytesOut()));
+        logRemoved(table, outcome);
     }
 
     private static void logRemoved(TableStore table, Compactions.Outcome outcome) {
@@ -554,7 +566,7 @@ final class AutomaticCleanup {
                 if (outcome.stopped() > 0) {
                     throw new IOException("the cleanup of table %s was stopped".formatted(table));
                 }
-                logRemoved(table, outcome);
+                recordRemoved(table, outcome);
             }
             // Healing copies the intact blocks of a corrupt SSTable, and then causes a lapse.
             if (hasDamageIn(table, foreign) || table.verification().lapses() != lapses) {

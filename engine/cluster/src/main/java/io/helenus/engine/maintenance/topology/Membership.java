@@ -10,6 +10,7 @@ import io.helenus.engine.cluster.MemberPlacement;
 import io.helenus.engine.cluster.MembershipChange;
 import io.helenus.engine.cluster.MoveChange;
 import io.helenus.engine.cluster.NodeState;
+import io.helenus.engine.cluster.OperationKind;
 import io.helenus.engine.cluster.StagedChange;
 import io.helenus.engine.cluster.agreement.Outcome;
 import io.helenus.engine.cluster.messaging.Timer;
@@ -158,7 +159,11 @@ public final class Membership {
                 (_, state) -> {
                     ClusterNode self = state.node(entry.hostId());
                     if (self != null && state.isPartlyHandedOver(self)) {
-                        boolean _ = serving.complete(new Outcome.Unchanged(state));
+                        if (serving.complete(new Outcome.Unchanged(state))) {
+                            LOG.info(
+                                    "This node serves a part of its token ranges, and opens its client ports. Its {} continues; see 'helenus node status'",
+                                    OperationKind.of(state, self));
+                        }
                     }
                 };
         cluster.addListener(listener);
@@ -200,7 +205,7 @@ public final class Membership {
                         if (outcome instanceof Outcome.Unchanged
                                 && self != null
                                 && self.state().shown() != NodeState.LEAVING) {
-LOG.info("This node has joined {}", state);
+                            LOG.info("This node has joined {}", state);
                         }
                         return outcome;
                     } finally {

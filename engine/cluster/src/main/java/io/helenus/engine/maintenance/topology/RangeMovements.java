@@ -108,6 +108,11 @@ public final class RangeMovements {
         return group != null && !cleanup.regained(state, group.id()).isEmpty();
     }
 
+    /// The disk space that automatic cleanup has freed since the node started.
+    public long freedBytes() {
+        return cleanup.freedBytes();
+    }
+
     public void prepareRelocationsWith(Preparation step) {
         preparation = step;
     }

@@ -7,6 +7,7 @@ import io.helenus.engine.schema.system.NodeInfo;
 import io.helenus.engine.server.transport.ClientInfo;
 import java.io.IOException;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 
@@ -22,8 +23,16 @@ public interface NodeControl {
     CompletionStage<ClusterView> askedCluster();
 
     /// Where it is in its life, as Cassandra names it: `JOINING`, `NORMAL`, `MOVING`, `LEAVING`,
-    /// `DECOMMISSIONED`, `DRAINING`, `DRAINED`.
+    /// `DECOMMISSIONED`, `DRAINING`, `DRAINED`. It is `JOINING` until it has all its token ranges.
     String mode();
+
+    /// Whether its start has ended, so that it serves requests. In a bootstrap that takes steps, that is after the first one.
+    boolean hasStarted();
+
+    /// Whether it has started, and is not moving, leaving or draining.
+    default boolean isInService() {
+        return hasStarted() && Set.of("NORMAL", "JOINING").contains(mode());
+    }
 
     /// How long it has been up.
     long uptimeMillis();
@@ -31,7 +40,7 @@ public interface NodeControl {
     /// When it started, in seconds since 1970.
     int generation();
 
-    /// @throws AdminException while the node is joining its cluster
+    /// @throws AdminException unless the node [has started][#hasStarted]
     void requireStarted();
 
     /// @throws AdminException while a new node waits for its seeds

@@ -88,12 +88,12 @@ public final class SafeStop implements NodeService {
     }
 
     private Json dryRun(NodeControl own, AdminRequest request) {
-        String obstacle =
-                switch (own.mode()) {
-                    case "DRAINED" -> null;
-                    case "NORMAL" -> permits.obstacle(quorumCheck(request));
-                    default -> "The node is " + own.mode();
-                };
+        String obstacle = null;
+        if (own.isInService()) {
+            obstacle = permits.obstacle(quorumCheck(request));
+        } else if (!own.mode().equals("DRAINED")) {
+            obstacle = "The node is " + own.mode();
+        }
         return Json.object().put("safe", obstacle == null).put("reason", obstacle);
     }
 
@@ -110,7 +110,7 @@ public final class SafeStop implements NodeService {
         if (own.mode().equals("DRAINED")) {
             return CompletableFuture.completedStage(drained);
         }
-        if (!own.mode().equals("NORMAL")) {
+        if (!own.isInService()) {
             throw AdminException.conflict("The node is " + own.mode());
         }
         return permits.acquire(check, timeout)
@@ -130,7 +130,7 @@ public final class SafeStop implements NodeService {
         NodeControl own = control;
         if (own == null
                 || timeout.isZero()
-                || !Set.of("NORMAL", "MOVING", "LEAVING").contains(own.mode())
+                || !Set.of("JOINING", "NORMAL", "MOVING", "LEAVING").contains(own.mode())
                 || node.cluster().state().node(node.cluster().hostId()) == null
                 || node.storage().writeRefusal() != null
                 || node.cluster().state().nodes().size() == 1) {
@@ -156,7 +156,7 @@ public final class SafeStop implements NodeService {
                 own.stopServingClients();
             }
             if (own.isGossiping()
-                    && own.mode().equals("NORMAL")
+                    && own.isInService()
                     && node.cluster().state().nodes().size() > 1) {
                 // Other nodes send nothing more from here on. Their last requests end, and so do
                 // the writes that this node has begun.

@@ -3,6 +3,7 @@
 /// | class | job | thread |
 /// |---|---|---|
 /// | `AutomationStatus` | reports groups, spares and replacements; pauses all unattended operations | any |
+/// | `HandoverStatus` | reports the share, freed space and time left of an operation that takes steps | any |
 /// | `BalancingService` | `nodetool balance` and `auto_balance` | its worker |
 /// | `SafeStop`, `LeaderDrain` | stop a node without failing requests | a virtual thread; the closing thread |
 /// | `RollbackRecovery` | detects an old data directory or lost unsynced writes, and catches up | `helenus-lineage` |

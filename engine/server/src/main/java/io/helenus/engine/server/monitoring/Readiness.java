@@ -28,7 +28,7 @@ public record Readiness(
             return "the node has stopped serving; see its log";
         }
         return switch (node.mode()) {
-            case "JOINING" -> "the node is joining the cluster";
+            case "JOINING" -> node.hasStarted() ? fault() : "the node is joining the cluster";
             case "DRAINING", "DRAINED" -> "the node is draining or has been drained";
             case "DECOMMISSIONED" -> "the node has been decommissioned";
             default -> fault();

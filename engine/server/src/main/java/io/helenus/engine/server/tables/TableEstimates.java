@@ -13,12 +13,14 @@ import io.helenus.engine.storage.read.TokenKeys;
 import io.helenus.gossip.ring.Placement;
 import io.helenus.gossip.ring.Replicas;
 import io.helenus.gossip.ring.Ring;
+import io.helenus.gossip.ring.RingLayout;
 import io.helenus.gossip.ring.TokenRange;
 import io.helenus.sstable.file.SSTableMetadata;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -64,18 +66,17 @@ public record TableEstimates(
     /// The token ranges of this node under one replication.
     private record Ranges(List<TokenRange> held, List<TokenRange> primary) {}
 
-    /// The estimates on the current ring.
+    /// The estimates for the ranges whose reads this node serves now.
     public EstimateTables.Estimates current() {
         ClusterState state = cluster.get();
         if (state == null) {
             return (_, _) -> List.of();
         }
-        Ring ring = state.ring();
-        List<TokenRange> local = unwrapped(ring.inDataCenter(datacenter).rangesOf(self));
+        List<TokenRange> local = localPrimary(state.layout().withoutChanges());
         Map<ReplicationParams, Ranges> known = new HashMap<>();
         return (keyspace, table) -> {
             ReplicationParams replication = ReplicationGroup.of(keyspace, table).replication();
-            Ranges ranges = known.computeIfAbsent(replication, _ -> ranges(ring, replication));
+            Ranges ranges = known.computeIfAbsent(replication, _ -> ranges(state, replication));
             List<Spread> spreads = spreads(storage.table(table.id()), ranges.held);
             List<EstimateTables.Row> rows = new ArrayList<>();
             add(table, RangeType.PRIMARY, ranges.primary, spreads, rows);
@@ -84,8 +85,26 @@ public record TableEstimates(
         };
     }
 
-    private Ranges ranges(Ring ring, ReplicationParams replication) {
-        Placement placement = Placement.of(ring, replication.onRing());
+    /// Each token counts by the ring of its region, so the ranges of a data centre's nodes cover the ring once, also between steps.
+    private List<TokenRange> localPrimary(RingLayout layout) {
+        List<TokenRange> ranges = new ArrayList<>();
+        for (RingLayout.Region region : layout.regions()) {
+            Ring ring = region.ring().inDataCenter(datacenter);
+            if (ring.member(self) == null) {
+                continue; // it has yet to join there, or has left
+            }
+            for (TokenRange own : unwrapped(ring.rangesOf(self))) {
+                region.tokens().ranges().stream()
+                        .map(own::intersect)
+                        .filter(Objects::nonNull)
+                        .forEach(ranges::add);
+            }
+        }
+        return ranges;
+    }
+
+    private Ranges ranges(ClusterState state, ReplicationParams replication) {
+        Placement placement = state.readPlacement(replication);
         return new Ranges(
                 ranges(placement, replicas -> replicas.contains(self)),
                 ranges(placement, this::isFirstOf));

@@ -115,6 +115,19 @@ export const closeConnections = (isRole, owner) => stop(`CLOSE CONNECTIONS ${isR
 /** @returns {Promise<Partial & {settings: Setting[]}>} */
 export const settings = () => get('v1/settings/cluster');
 
+/**
+ * @typedef {object} Handover
+ * @property {string} operation
+ * @property {string[]} addresses
+ * @property {number} handed_over_percent
+ * @property {number} freed_bytes
+ * @property {number | null} seconds_left
+ * @property {boolean} paused
+ */
+
+/** @returns {Promise<{handovers: Handover[]}>} */
+export const handovers = () => get('v1/operations/handovers');
+
 /** @returns {Promise<{location: string, backups: Backup[]}>} */
 export const backups = () => get('v1/backups');
 

@@ -58,7 +58,8 @@ public final class GossipStates {
             case null -> "X_" + number;
             case HOST_ID, RACK, RELEASE_VERSION, METADATA_EPOCH, LOAD, UNBUILT_VIEWS, STANDBY ->
                     key.name();
-            case DISK_SPACE, IMPAIRMENTS, HINT_BACKLOGS, COMMITLOG_SYNC, ACCESS -> key.name();
+            case DISK_SPACE, IMPAIRMENTS, HINT_BACKLOGS, COMMITLOG_SYNC, ACCESS, FREED_SPACE ->
+                    key.name();
             case DATA_CENTER -> "DC";
             case SCHEMA_VERSION -> "SCHEMA";
             case NATIVE_ADDRESS -> "NATIVE_ADDRESS_AND_PORT";

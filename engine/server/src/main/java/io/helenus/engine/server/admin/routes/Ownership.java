@@ -1,6 +1,7 @@
 package io.helenus.engine.server.admin.routes;
 
 import io.helenus.cql.TableNames;
+import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.ReplicationGroup;
 import io.helenus.engine.schema.ReplicationParams;
@@ -9,8 +10,6 @@ import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.schema.TableTrait;
 import io.helenus.engine.server.admin.AdminException;
 import io.helenus.gossip.ring.Member;
-import io.helenus.gossip.ring.Placement;
-import io.helenus.gossip.ring.Ring;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,7 +17,8 @@ import java.util.TreeMap;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// Each node's effective share of the token ring under one replication setting. Immutable.
+/// Each node's effective share of the token ring under one replication setting, with the ranges that an operation has
+/// handed over so far. Immutable.
 ///
 /// @param shares by host id; empty if effective ownership is undefined
 /// @param note why it is undefined
@@ -33,8 +33,8 @@ record Ownership(Map<UUID, Double> shares, @Nullable String note) {
     /// Of one keyspace or table.
     ///
     /// @throws AdminException if it does not exist
-    static Ownership of(Schema schema, Ring ring, String keyspaceName, Optional<String> table) {
-        KeyspaceSchema keyspace = schema.keyspace(keyspaceName);
+    static Ownership of(ClusterState state, String keyspaceName, Optional<String> table) {
+        KeyspaceSchema keyspace = state.schema().keyspace(keyspaceName);
         if (keyspace == null) {
             throw AdminException.invalid("The keyspace %s, does not exist".formatted(keyspaceName));
         }
@@ -42,7 +42,7 @@ record Ownership(Map<UUID, Double> shares, @Nullable String note) {
             return new Ownership(
                     Map.of(), "Ownership values for keyspaces with LocalStrategy are meaningless");
         }
-        return of(ring, replicationOf(keyspace, table));
+        return of(state, replicationOf(keyspace, table));
     }
 
     /// That of a table, or without one the keyspace's.
@@ -62,7 +62,8 @@ record Ownership(Map<UUID, Double> shares, @Nullable String note) {
     }
 
     /// Of all that users have made, if it is replicated alike.
-    static Ownership of(Schema schema, Ring ring) {
+    static Ownership of(ClusterState state) {
+        Schema schema = state.schema();
         List<ReplicationParams> different =
                 schema.groups().stream()
                         .filter(group -> !group.isSystem())
@@ -78,18 +79,18 @@ record Ownership(Map<UUID, Double> shares, @Nullable String note) {
                             : "Tables don't have the same replication settings; name a keyspace and a table to see effective ownership");
         }
         if (!different.isEmpty()) {
-            return of(ring, different.getFirst());
+            return of(state, different.getFirst());
         }
         KeyspaceSchema traces = schema.keyspace(TRACES);
-        return of(ring, traces == null ? ReplicationParams.simple(1) : traces.replication());
+        return of(state, traces == null ? ReplicationParams.simple(1) : traces.replication());
     }
 
-    private static Ownership of(Ring ring, ReplicationParams replication) {
+    private static Ownership of(ClusterState state, ReplicationParams replication) {
         Map<UUID, Double> shares = new TreeMap<>();
-        Placement.of(ring, replication.onRing())
+        state.readPlacement(replication)
                 .ownership()
                 .forEach((member, share) -> shares.put(member.hostId(), share));
-        for (Member member : ring.members()) {
+        for (Member member : state.layout().members()) {
             shares.putIfAbsent(member.hostId(), 0.0);
         }
         return new Ownership(shares, null);

@@ -1,6 +1,7 @@
 package io.helenus.engine.server.admin.routes;
 
 import io.helenus.cql.TableNames;
+import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.NodeState;
 import io.helenus.engine.cluster.Release;
 import io.helenus.engine.cluster.TopologyOperations;
@@ -9,7 +10,6 @@ import io.helenus.engine.cluster.disk.DiskUsage;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.ReplicationGroup;
 import io.helenus.engine.schema.ReplicationParams;
-import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.SchemaNames;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.server.admin.AdminException;
@@ -21,7 +21,6 @@ import io.helenus.engine.server.admin.NodeControl;
 import io.helenus.engine.util.json.Json;
 import io.helenus.gossip.ring.Member;
 import io.helenus.gossip.ring.Murmur3Token;
-import io.helenus.gossip.ring.Ring;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -72,16 +71,13 @@ public record RingRoutes(NodeControl node, Supplier<List<String>> notices) {
 
     private Json.Members status(AdminRequest request) {
         ClusterView view = node.cluster();
-        Schema schema = view.state().schema();
-        Ring ring = view.state().ring();
         Ownership ownership =
                 request.has("keyspace") || request.has("table")
                         ? Ownership.of(
-                                schema,
-                                ring,
+                                view.state(),
                                 request.requiredText("keyspace"),
                                 request.text("table"))
-                        : Ownership.of(schema, ring);
+                        : Ownership.of(view.state());
         return Json.object()
                 .put("cluster", view.state().name())
                 .put("epoch", view.state().epoch())
@@ -183,7 +179,7 @@ public record RingRoutes(NodeControl node, Supplier<List<String>> notices) {
                 .put("dynamic_snitch", true) // replicas that answer later are asked later
                 .put("partitioner", view.partitioner())
                 .put("epoch", view.state().epoch())
-                .put("note", Ownership.of(view.state().schema(), view.state().ring()).note())
+                .put("note", Ownership.of(view.state()).note())
                 .put("members", members(view))
                 .put(
                         "schema_versions",
@@ -309,10 +305,11 @@ public record RingRoutes(NodeControl node, Supplier<List<String>> notices) {
     }
 
     private Iterable<Member> replicas(ClusterView view, ReplicationParams replication, long token) {
-        Ring ring = view.state().ring();
         if (replication.strategy() == ReplicationParams.Strategy.LOCAL) {
-            Member self = ring.member(node.info().hostId());
-            return self == null ? List.of() : List.of(self);
+            ClusterNode self = view.state().node(node.info().hostId());
+            return self != null && view.state().servesReads(self)
+                    ? List.of(self.member())
+                    : List.of();
         }
         return view.state().placement(replication).natural(token);
     }

@@ -2,10 +2,12 @@ package io.helenus.engine.server.admin.routes;
 
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.Handover;
 import io.helenus.engine.cluster.InvalidTransformationException;
 import io.helenus.engine.cluster.NodeLookup;
 import io.helenus.engine.cluster.OperationChecks;
 import io.helenus.engine.cluster.OperationKind;
+import io.helenus.engine.cluster.agreement.Outcome;
 import io.helenus.engine.cluster.metadata.QuorumRecovery;
 import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.maintenance.topology.TopologyOperator;
@@ -16,6 +18,7 @@ import io.helenus.engine.server.admin.NodeControl;
 import io.helenus.engine.util.json.Json;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -23,8 +26,9 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
-/// The routes that move a token, assassinate a node, list and abort topology operations, and recover the
+/// The routes that move a token, assassinate a node, list, pause and abort topology operations, and recover the
 /// metadata log.
 public record TopologyRoutes(NodeControl node, TopologyOperator operator, QuorumRecovery recovery) {
 
@@ -39,6 +43,16 @@ public record TopologyRoutes(NodeControl node, TopologyOperator operator, Quorum
                         "Abort a `bootstrap`, `decommission`, `removal`, `move` or `balancing`.",
                         checked(this::abort),
                         "operation",
+                        "node"),
+                AdminRoute.post(
+                        "/v1/operations/pause",
+                        "Stop the streaming of a bootstrap, replacement, decommission or removal.",
+                        checked(request -> pause(request, true)),
+                        "node"),
+                AdminRoute.post(
+                        "/v1/operations/resume",
+                        "Resume a paused operation.",
+                        checked(request -> pause(request, false)),
                         "node"),
                 AdminRoute.post(
                         "/v1/decommission/group",
@@ -121,10 +135,45 @@ public record TopologyRoutes(NodeControl node, TopologyOperator operator, Quorum
     }
 
     private static String phase(ClusterState state, ClusterNode subject) {
+        if (isPaused(state, subject)) {
+            return "paused";
+        }
         if (!subject.equals(state.nextToMove())) {
             return "waiting";
         }
         return state.isStreamingFor(subject) ? "streaming" : "finishing";
+    }
+
+    private static boolean isPaused(ClusterState state, ClusterNode subject) {
+        Handover handover = state.handoverOf(subject);
+        return handover != null && handover.isPaused() && state.isStreamingFor(subject);
+    }
+
+    private CompletionStage<Json> pause(AdminRequest request, boolean wanted) {
+        ClusterState state = state();
+        ClusterNode subject =
+                request.text("node")
+                        .map(text -> find(state, text))
+                        .or(() ->
+                                state.nodes().values().stream()
+                                        .filter(each -> !wanted && isPaused(state, each))
+                                        .findFirst())
+                        .orElseGet(state::nextToMove);
+        OperationKind kind = subject == null ? null : OperationKind.of(state, subject);
+        if (subject == null || kind == null) {
+            throw AdminException.conflict(
+                    "No bootstrap, replacement, decommission or removal%s is in progress"
+                            .formatted(subject == null ? "" : " of node " + subject));
+        }
+        String failure = "The %s was not %s".formatted(kind, wanted ? "paused" : "resumed");
+        return operator.pause(subject, wanted)
+                .thenApply(outcome -> {
+                    AdminException.requireDone(failure, outcome);
+                    return Json.object()
+                            .put("operation", kind.toString())
+                            .put("address", address(subject))
+                            .put("paused", wanted);
+                });
     }
 
     private static String address(ClusterNode subject) {
@@ -215,8 +264,21 @@ public record TopologyRoutes(NodeControl node, TopologyOperator operator, Quorum
         return operator.abort(subject, kind)
                 .thenApply(outcome -> {
                     AdminException.requireDone("The %s was not aborted".formatted(kind), outcome);
-                    return Json.object().put("aborted", subject.hostId().toString());
+                    return Json.object()
+                            .put("aborted", subject.hostId().toString())
+                            .put("continues_as", reversal(outcome, subject.hostId()));
                 });
+    }
+
+    /// The operation that streams back the ranges that an aborted one had handed over; null if there is none.
+    private static @Nullable String reversal(Outcome outcome, UUID hostId) {
+        if (!(outcome instanceof Outcome.Unchanged(ClusterState after))) {
+            return null;
+        }
+        ClusterNode subject = after.node(hostId);
+        return subject == null || after.handoverOf(subject) == null
+                ? null
+                : Objects.toString(OperationKind.of(after, subject), null);
     }
 
     private static ClusterNode onlySubject(ClusterState state, OperationKind kind) {

@@ -41,7 +41,7 @@ public final class AdminService implements NodeControl {
     private static final String STILL_JOINING =
             "The node is still joining the cluster; 'helenus node abortbootstrap' aborts that";
 
-    /// Of the node, as operators know it from Cassandra.
+    /// Of the node, as operators know it from Cassandra. It is `NORMAL` from the end of its start on, which may precede the end of its join.
     private enum Mode {
         JOINING,
         NORMAL,
@@ -95,7 +95,7 @@ public final class AdminService implements NodeControl {
 
     @Override
     public void requireStarted() {
-        if (mode == Mode.JOINING) {
+        if (!hasStarted()) {
             throw AdminException.conflict(STILL_JOINING);
         }
     }
@@ -129,10 +129,20 @@ public final class AdminService implements NodeControl {
     @Override
     public String mode() {
         Mode now = mode;
-        boolean isMoving =
-                now == Mode.NORMAL
-                        && MoveChange.targetOf(metadata.state(), metadata.hostId()) != null;
-        return isMoving ? "MOVING" : now.name();
+        if (now != Mode.NORMAL) {
+            return now.name();
+        }
+        ClusterState state = metadata.state();
+        ClusterNode self = state.node(metadata.hostId());
+        if (self != null && self.state().shown() == NodeState.JOINING) {
+            return Mode.JOINING.name();
+        }
+        return MoveChange.targetOf(state, metadata.hostId()) != null ? "MOVING" : now.name();
+    }
+
+    @Override
+    public boolean hasStarted() {
+        return mode != Mode.JOINING;
     }
 
     @Override

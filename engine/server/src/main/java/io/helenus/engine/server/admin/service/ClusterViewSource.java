@@ -11,7 +11,6 @@ import io.helenus.gossip.Endpoint;
 import io.helenus.gossip.exchange.StateKey;
 import io.helenus.gossip.ring.Member;
 import io.helenus.gossip.ring.Placement;
-import io.helenus.gossip.ring.Ring;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -165,15 +164,14 @@ public final class ClusterViewSource {
     /// What DESCRIBE CLUSTER shows: replicas of each range by the token that ends it. For keyspaces that
     /// are placed on the ring.
     public Map<String, List<String>> replicasByToken(KeyspaceSchema keyspace) {
-        Ring ring = state.get().ring();
-        Placement placement = Placement.of(ring, keyspace.replication().onRing());
+        Placement placement = state.get().readPlacement(keyspace.replication());
         Map<String, List<String>> byToken = new TreeMap<>();
-        for (int i = 0; i < ring.tokenCount(); i++) {
+        for (int i = 0; i < placement.rangeCount(); i++) {
             List<String> replicas = new ArrayList<>();
-            for (Member member : placement.natural(ring.token(i))) {
+            for (Member member : placement.naturalOfRange(i)) {
                 replicas.add("/" + member.endpoint());
             }
-            byToken.put(Long.toString(ring.token(i)), replicas);
+            byToken.put(Long.toString(placement.range(i).right()), replicas);
         }
         return byToken;
     }

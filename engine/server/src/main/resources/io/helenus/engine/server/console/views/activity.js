@@ -1,7 +1,8 @@
-// Background work on all nodes: compactions, streams and repairs.
+// Background work on all nodes: compactions, handovers of token ranges, streams and repairs.
 import * as api from '../api.js';
 import { h, update } from '../dom.js';
 import { ago, bytes, count, duration, NONE, sum } from '../format.js';
+import * as operations from '../operations.js';
 import { badge, card, missingNodes, notice, progress, table } from '../widgets.js';
 
 const FINISHED_REPAIRS_MAX = 10;
@@ -34,6 +35,27 @@ function compactions(nodes) {
     'No compaction is running.',
   );
   return card('Compactions', `${count(sum(pending, ({ item }) => item))} pending`, list);
+}
+
+/** @param {operations.Handover[]} running */
+function handovers(running) {
+  const list = table(
+    running,
+    [
+      { title: 'Nodes', style: 'wide', cell: (each) => each.addresses.join(', ') },
+      { title: 'Operation', cell: (each) => each.operation },
+      { title: 'State', cell: (each) => (each.paused ? badge('warn', 'paused') : badge('plain', 'running')) },
+      { title: 'Space freed', style: 'number', cell: (each) => bytes(each.freed_bytes) },
+      {
+        title: 'Time left',
+        style: 'number',
+        cell: (each) => (each.seconds_left === null ? NONE : duration(each.seconds_left * 1000)),
+      },
+      { title: 'Handed over', cell: (each) => progress(each.handed_over_percent, 100) },
+    ],
+    'No token ranges are being handed over.',
+  );
+  return card('Handovers', 'token ranges that move in steps', list);
 }
 
 /** @param {api.NodeReports[]} nodes */
@@ -105,8 +127,18 @@ export function activity() {
     title: 'Activity',
     element,
     async refresh() {
-      const nodes = await api.reports('compactions', 'streams', 'repair');
-      update(element, missingNodes(nodes), compactions(nodes), streams(nodes), repairs(nodes));
+      const [nodes, moving] = await Promise.all([
+        api.reports('compactions', 'streams', 'repair'),
+        operations.handovers(),
+      ]);
+      update(
+        element,
+        missingNodes(nodes),
+        moving.handovers.length > 0 && handovers(moving.handovers),
+        compactions(nodes),
+        streams(nodes),
+        repairs(nodes),
+      );
     },
   };
 }

@@ -341,6 +341,11 @@ class RingRoutesTest {
         }
 
         @Override
+        public boolean hasStarted() {
+            return true;
+        }
+
+        @Override
         public String mode() {
             return "NORMAL";
         }
