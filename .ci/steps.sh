@@ -248,6 +248,9 @@ step_dense_resize() {
 extended_step scaling 1200 'a rolling restart, balancing and a spare, under four drivers'
 step_scaling() { test/cluster/scaling.py; }
 
+extended_step handover 900 'joins, a decommission and replacements in steps, under four drivers'
+step_handover() { test/cluster/handover.py; }
+
 extended_step compression 600 'dictionary compression through bootstrap, cold storage and restore'
 step_compression() { short_lived test/cluster/compression.sh 127.0.48.1; }
 

@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// A steady load through the Java driver; `scaling.py` describes what it prints.
+/// A steady load through the Java driver; `steady_clients.py` describes what it prints.
 public final class Steady {
     public static void main(String[] arguments) throws InterruptedException {
         Duration timeout = Duration.ofSeconds(30);

@@ -16,7 +16,7 @@ func (last *lastCoordinator) ObserveQuery(_ context.Context, query gocql.Observe
 	last.address = query.Host.ConnectAddress().String()
 }
 
-// sendSteadily never returns; test/cluster/scaling.py describes what it prints.
+// sendSteadily never returns; test/cluster/steady_clients.py describes what it prints.
 func sendSteadily(host string) {
 	cluster := gocql.NewCluster(host)
 	cluster.ProtoVersion = 4

@@ -1,4 +1,4 @@
-// A steady load through the Node.js driver; test/cluster/scaling.py describes what it prints.
+// A steady load through the Node.js driver; test/cluster/steady_clients.py describes what it prints.
 'use strict';
 const { setTimeout: sleep } = require('timers/promises');
 const cassandra = require('cassandra-driver');
@@ -12,6 +12,15 @@ async function main() {
     queryOptions: { prepare: true, consistency: cassandra.types.consistencies.quorum },
   });
   await client.connect();
+  if (process.env.REBUILD_TOKEN_MAP) {
+    // As in the manual's page on adding nodes.
+    const rebuild = () =>
+      setImmediate(() => {
+        client.metadata.buildTokens(client.hosts);
+        client.metadata.refreshKeyspaces().catch(console.error);
+      });
+    client.on('hostAdd', rebuild).on('hostRemove', rebuild);
+  }
   for (let key = 0; ; key++) {
     for (const [number, cql] of process.env.STATEMENTS.split('|').entries()) {
       try {

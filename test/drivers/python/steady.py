@@ -1,4 +1,4 @@
-"""A steady load through the Python driver; test/cluster/scaling.py describes what it prints."""
+"""A steady load through the Python driver; test/cluster/steady_clients.py describes what it prints."""
 
 import itertools
 import os
