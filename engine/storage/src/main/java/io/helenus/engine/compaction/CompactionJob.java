@@ -185,7 +185,7 @@ final class CompactionJob {
         List<TokenRange> owned = plan.owned();
         if (owned != null) {
             try (CleanupCopy source = new CleanupCopy(plan.files().getFirst(), owned, List.of())) {
-                bytesNeeded = source.hasForeignData() ? source.estimate() : 0;
+                bytesNeeded = changes(source) ? source.estimate() : 0;
                 SSTable file = plan.files().getFirst();
                 bytesNeeded =
                         (long)
@@ -199,6 +199,10 @@ final class CompactionJob {
             }
         }
         return bytesNeeded;
+    }
+
+    private boolean changes(CleanupCopy source) {
+        return !plan.cut().tokens().isEmpty() || source.hasForeignData();
     }
 
     /// Room on the disk that it may still take.
@@ -409,7 +413,7 @@ final class CompactionJob {
                                     plan.target().level(),
                                     () -> false));
             copy = opened;
-            isUnchanged = !opened.source().hasForeignData();
+            isUnchanged = !changes(opened.source());
         } else if (plan.merges()) {
             divide(table.verification().expirySeconds(nowSeconds));
         }

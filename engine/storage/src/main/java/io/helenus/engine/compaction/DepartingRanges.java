@@ -16,6 +16,8 @@ final class DepartingRanges {
 
     private static final int PIECE_DIVISOR = 16;
 
+    private static final int WIDE_CUTS_MIN = 4;
+
     private final RangeSet all;
     private final NavigableSet<Long> starts =
             new TreeSet<>(); // of the ranges and of what follows them
@@ -49,6 +51,12 @@ final class DepartingRanges {
                         Math.max(file.firstToken(), kept.getFirst().first()),
                         Math.min(file.lastToken(), kept.getLast().right()));
         return cuts(tokens, file.file().bytes());
+    }
+
+    /// Whether a file spans so many ranges that it is cut ahead of their loss. That copies little more than its first cleanup would.
+    boolean isWide(SSTable file) {
+        TokenRange tokens = TokenRange.between(file.firstToken(), file.lastToken());
+        return !file.isCold() && cuts(tokens, file.file().bytes()).size() >= WIDE_CUTS_MIN;
     }
 
     /// Whether the cleanup of a file should not wait for later steps. That is so if none of them would rewrite its output, or if

@@ -23,7 +23,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /// Plans the compactions of an operator's request. Stateless.
 final class OperatorPlans {
@@ -131,26 +130,36 @@ final class OperatorPlans {
     }
 
     /// The owned ranges that overlap a file.
-    ///
-    /// @return null if they cover it
-    private static @Nullable List<TokenRange> keptOf(SSTable file, List<TokenRange> owned) {
-        TokenRange tokens = TokenKeys.range(file.file().firstKey(), file.file().lastKey());
-        List<TokenRange> kept = owned.stream().filter(tokens::overlaps).toList();
-        return new RangeSet(kept).covers(tokens) ? null : kept;
+    private static List<TokenRange> keptOf(SSTable file, List<TokenRange> owned) {
+        return owned.stream().filter(tokens(file)::overlaps).toList();
+    }
+
+    private static boolean covers(List<TokenRange> kept, SSTable file) {
+        return new RangeSet(kept).covers(tokens(file));
+    }
+
+    private static TokenRange tokens(SSTable file) {
+        return TokenKeys.range(file.file().firstKey(), file.file().lastKey());
     }
 
     /// The files that a partial cleanup drops or rewrites. Does I/O.
     static Set<SSTable> dueForCleanup(
             TableState table, List<TokenRange> owned, DepartingRanges departing) {
         boolean freesSpace = !DiskSpaceBudget.isPinned(table.store);
+        // Every streaming session pins the wide files, which then stay beside their copies.
+        boolean hasSpareSpace = !table.store.engine().budgets().volume().isNearlyFull();
         Set<SSTable> due = new HashSet<>(); // never iterated
         List<SSTable> pinned = table.store.retain(intact(table));
         try {
             for (SSTable file : pinned) {
                 List<TokenRange> kept = keptOf(file, owned);
-                if (kept != null
-                        && (kept.isEmpty()
-                                || (freesSpace && departing.isWorthRewriting(file, kept)))) {
+                boolean isWorthwhile =
+                        departing.isWide(file)
+                                ? hasSpareSpace
+                                : !kept.isEmpty()
+                                        && !covers(kept, file)
+                                        && departing.isWorthRewriting(file, kept);
+                if (kept.isEmpty() || (freesSpace && isWorthwhile)) {
                     due.add(file);
                 }
             }
@@ -171,14 +180,11 @@ final class OperatorPlans {
         Map<Long, List<SSTable>> foreign = new TreeMap<>();
         for (SSTable file : intact(table)) {
             List<TokenRange> kept = keptOf(file, owned);
-            if (kept == null) {
-                continue;
-            }
             if (kept.isEmpty()) {
                 long gap =
                         owned.stream().filter(range -> range.right() < file.firstToken()).count();
                 foreign.computeIfAbsent(gap, _ -> new ArrayList<>()).add(file);
-            } else if (mayRewrite.test(file)) {
+            } else if (mayRewrite.test(file) && (!covers(kept, file) || departing.isWide(file))) {
                 plans.add(
                         new CompactionPlan(
                                 Kind.CLEANUP,

@@ -81,6 +81,23 @@ class PartialCleanupTest extends CompactionManagerFixture {
     }
 
     @Test
+    void aWideFileIsCutBeforeTheFirstStep() {
+        file(0, PARTITIONS, 10);
+        boundFiles();
+        var all = t.stored();
+        var cut = t.compactions().partialCleanup(t.table(), _ -> t.owned);
+        t.node.runExecutor();
+        assertThat(cut).isCompleted();
+        assertKeepsOwned(all);
+        long rewritten = bytesRewritten();
+
+        loseNextRange();
+
+        assertKeepsOwned(all);
+        assertThat(bytesRewritten()).isPositive().isEqualTo(rewritten);
+    }
+
+    @Test
     void aSmallFileIsRewrittenAfterTheLastStep() {
         file(0, PARTITIONS, 10);
         var all = t.stored();

@@ -163,6 +163,10 @@ final class AutomaticCleanup {
         lostRanges(before, after).forEach((id, ranges) -> lost.merge(id, ranges, RangeSet::plus));
         lost.keySet().stream().filter(id -> losesMore(after, id)).forEach(stepping::add);
         recordLosses(lost, after);
+        if (before.operations().handovers().isEmpty()
+                && !after.operations().handovers().isEmpty()) {
+            task.runAfter(0); // cuts the files that span many steps
+        }
         if (!lost.isEmpty() || after.epoch() != before.epoch() + 1) {
             losses++;
         }
@@ -425,7 +429,7 @@ final class AutomaticCleanup {
                     continue;
                 }
                 if (!isQuiet || awaitsLastStep(state, group.id())) {
-                    cleanUpPartly(group);
+                    cleanUpPartly(state, group);
                     incomplete.add(group.id());
                 } else if (!cleanUpCompletely(state, group, scheduled)) {
                     incomplete.add(group.id());
@@ -470,9 +474,12 @@ final class AutomaticCleanup {
         };
     }
 
-    private void cleanUpPartly(ReplicationGroup group) throws IOException {
+    private void cleanUpPartly(ClusterState state, ReplicationGroup group) throws IOException {
         RangeSet due = due(group.id());
-        for (TableSchema schema : due.isEmpty() ? List.<TableSchema>of() : group.storedTables()) {
+        if (due.isEmpty() && !losesMore(state, group.id())) {
+            return;
+        }
+        for (TableSchema schema : group.storedTables()) {
             switch (environment.storage().lookup(schema.id())) {
                 case Lookup.Open(TableStore table) ->
                         recordRemoved(
@@ -510,11 +517,11 @@ final class AutomaticCleanup {
     }
 
     private static void logRemoved(TableStore table, Compactions.Outcome outcome) {
-        if (outcome.bytesIn() > 0) {
+        if (outcome.bytesIn() > outcome.bytesOut()) {
             LOG.info(
                     "Table {}: cleanup has removed the rows of token ranges that this node has lost, {} bytes",
                     table,
-                    Math.max(0, outcome.bytesIn() - outcome.bytesOut()));
+                    outcome.bytesIn() - outcome.bytesOut());
         }
     }
 
