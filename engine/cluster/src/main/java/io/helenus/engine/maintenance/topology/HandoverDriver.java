@@ -171,7 +171,7 @@ final class HandoverDriver {
                 StepSelection.next(
                         plan,
                         handover.remaining(),
-                        policy.stepShare(seconds(plan)),
+                        policy.stepShare(seconds(plan), handover.remaining().equals(RangeSet.ALL)),
                         loads(state, plan));
         ClusterState opened =
                 propose(

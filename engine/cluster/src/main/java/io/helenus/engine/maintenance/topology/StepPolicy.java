@@ -40,11 +40,13 @@ public record StepPolicy(
     /// A shorter step would end before the writes from before the next one have, and streaming would stand still.
     private static final double STEP_SECONDS_MIN = 4;
 
+    private static final double FIRST_STEP_PART = 0.25;
+
     /// A shorter operation gains nothing from steps.
     private static final double OPERATION_SECONDS_MIN = 20;
 
     /// Until the first step has been measured. Too low a guess costs a few seconds, and too high a guess delays the relief.
-    private static final long ASSUMED_BYTES_PER_SECOND = 100 << 20;
+    private static final long ASSUMED_BYTES_PER_SECOND = 500 << 20;
 
     /// Makes an operation that a planner starts take steps, if it is large enough.
     ClusterPlanner withSteps(ClusterPlanner planner) {
@@ -88,10 +90,13 @@ public record StepPolicy(
     }
 
     /// The part of an operation's work that one step should have.
-    double stepShare(double operationSeconds) {
+    ///
+    /// @param isFirst whether the step should be smaller, to bring relief and a measurement early
+    double stepShare(double operationSeconds, boolean isFirst) {
+        double least = (isFirst ? FIRST_STEP_PART : 1) / STEPS_MAX;
         return steps > 0
                 ? 1.0 / steps
-                : Math.clamp(STEP_SECONDS_MIN / operationSeconds, 1.0 / STEPS_MAX, 1);
+                : Math.clamp(STEP_SECONDS_MIN / operationSeconds, least, 1);
     }
 
     /// How urgently each source needs relief: its disk usage plus its traffic, which counts the less, the fuller the fullest disk is.
