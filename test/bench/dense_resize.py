@@ -33,6 +33,7 @@ STEP_SECONDS = 300
 class Resize:
     def __init__(self, stack: ExitStack, work: Path, options: argparse.Namespace) -> None:
         self.stack, self.work, self.options = stack, work, options
+        self.fullest = 0.0
         self.nodes = [self.spawn(number).ready() for number in range(3)]
         cql = Cql(options.address)
         cql.query("CREATE KEYSPACE bench WITH replication ="
@@ -53,9 +54,14 @@ class Resize:
         return harness.Server(self.stack, self.work, address).spawn(
             "--seeds", self.options.address, *(f"--set={each}" for each in settings + self.options.set))
 
+    def used_shares(self) -> list[float]:
+        return [1 - each.free / each.total for each in (shutil.disk_usage(node.data) for node in self.nodes)]
+
     def overwrite_until(self, done: threading.Event) -> None:
+        self.fullest = 0.0
         while not done.is_set():
             self.replies.append(self.generator.run("overwrite", 1, 0))
+            self.fullest = max(self.fullest, *self.used_shares())
             done.wait(1 / OVERWRITES_PER_SECOND)
 
     def await_log(self, nodes: list[harness.Server], text: str) -> None:
@@ -100,8 +106,8 @@ class Resize:
                 stack.callback(thread.submit(self.overwrite_until, done).result)
                 stack.callback(done.set)
                 p99_during(label, [node.address for node in staying], SMALL_ROWS, work)
-            usages = [shutil.disk_usage(node.data) for node in self.nodes]
-            print("  volumes used:", *(f"{1 - each.free / each.total:.0%}" for each in usages))
+            print("  volumes used:", *(f"{each:.0%}" for each in self.used_shares()),
+                  f"(at most {self.fullest:.1%})")
         scans = [self.generator.run("verify", node.address, 0) for node in self.nodes]
         errors = [each["error"] for each in self.replies if each["rejected"]]
         wrong = sum(each["lost"] + each["unexpected"] for each in scans)
