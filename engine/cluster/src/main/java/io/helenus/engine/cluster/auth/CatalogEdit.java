@@ -1,5 +1,6 @@
 package io.helenus.engine.cluster.auth;
 
+import io.helenus.engine.schema.DiffableMap;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -7,26 +8,27 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Builds the next [RoleCatalog] from changes. Deterministic; for one thread.
 final class CatalogEdit {
-    private final Map<String, Role> roles;
-    private final Map<String, String> identities;
-    private final Map<String, List<Cidr>> cidrGroups;
-    private final Map<String, ServiceLevel> serviceLevels;
-    private final Map<String, String> attachments;
-    private final Map<String, AccessKey> keys;
+    private DiffableMap<String, Role> roles;
+    private DiffableMap<String, String> identities;
+    private DiffableMap<String, List<Cidr>> cidrGroups;
+    private DiffableMap<String, ServiceLevel> serviceLevels;
+    private DiffableMap<String, String> attachments;
+    private DiffableMap<String, AccessKey> keys;
     private long lastId;
     private @Nullable PagingKey pagingKey;
 
     CatalogEdit(RoleCatalog before) {
-        roles = new TreeMap<>(before.roles());
-        identities = new TreeMap<>(before.identities());
-        cidrGroups = new TreeMap<>(before.cidrGroups());
-        serviceLevels = new TreeMap<>(before.serviceLevels());
-        attachments = new TreeMap<>(before.attachments());
-        keys = new TreeMap<>(before.accessKeys());
+        roles = before.roles;
+        identities = before.identities;
+        cidrGroups = before.cidrGroups;
+        serviceLevels = before.serviceLevels;
+        attachments = before.attachments;
+        keys = before.accessKeys;
         lastId = before.lastId();
         pagingKey = before.pagingKey();
     }
@@ -43,10 +45,10 @@ final class CatalogEdit {
             case RoleChange.GrantRole(String role, String member) -> {
                 Set<String> memberOf = new TreeSet<>(require(member).memberOf());
                 memberOf.add(require(role).name());
-                roles.put(member, require(member).withMemberOf(memberOf));
+                roles = roles.plus(member, require(member).withMemberOf(memberOf));
             }
             case RoleChange.RevokeRole(String role, String member) ->
-                    roles.put(member, withoutMembership(require(member), role));
+                    roles = roles.plus(member, withoutMembership(require(member), role));
             case RoleChange.Grant(String role, Resource resource, var permissions) ->
                     changeGrant(role, resource, Permission.mask(permissions), 0);
             case RoleChange.Revoke(String role, Resource resource, var permissions) ->
@@ -56,31 +58,33 @@ final class CatalogEdit {
             case RoleChange.RevokeKeys(String role, KeyGrant grant) ->
                     changeKeyGrants(role, grants -> grants.remove(grant));
             case RoleChange.PutIdentity(String identity, String role) ->
-                    identities.put(identity, require(role).name());
-            case RoleChange.DropIdentity(String identity) -> identities.remove(identity);
+                    identities = identities.plus(identity, require(role).name());
+            case RoleChange.DropIdentity(String identity) -> identities = identities.minus(identity);
             case RoleChange.PutAccessKey(AccessKey key) -> {
                 Role _ = require(key.role());
-                keys.put(key.id(), key);
+                keys = keys.plus(key.id(), key);
             }
-            case RoleChange.UseAccessKey(String id, long millis) ->
-                    keys.computeIfPresent(
-                            id,
-                            (_, key) -> key.withLastUse(Math.max(millis, key.lastUsedMillis())));
-            case RoleChange.DropAccessKey(String id) -> keys.remove(id);
-            case RoleChange.PutCidrGroup(String name, var cidrs) -> cidrGroups.put(name, cidrs);
-            case RoleChange.DropCidrGroup(String name) -> cidrGroups.remove(name);
-            case RoleChange.PutServiceLevel(var level) -> serviceLevels.put(level.name(), level);
+            case RoleChange.UseAccessKey(String id, long millis) -> {
+                AccessKey key = keys.get(id);
+                if (key != null) {
+                    keys = keys.plus(id, key.withLastUse(Math.max(millis, key.lastUsedMillis())));
+                }
+            }
+            case RoleChange.DropAccessKey(String id) -> keys = keys.minus(id);
+            case RoleChange.PutCidrGroup(String name, var cidrs) -> cidrGroups = cidrGroups.plus(name, cidrs);
+            case RoleChange.DropCidrGroup(String name) -> cidrGroups = cidrGroups.minus(name);
+            case RoleChange.PutServiceLevel(var level) -> serviceLevels = serviceLevels.plus(level.name(), level);
             case RoleChange.DropServiceLevel(String name) -> {
-                serviceLevels.remove(name);
-                attachments.values().removeIf(name::equals);
+                serviceLevels = serviceLevels.minus(name);
+                attachments = attachments.minusValues(name::equals);
             }
             case RoleChange.AttachServiceLevel(String level, String role) -> {
-                if (!serviceLevels.containsKey(level)) {
+                if (serviceLevels.get(level) == null) {
                     throw new IllegalArgumentException("Service level " + level + " doesn't exist");
                 }
-                attachments.put(require(role).name(), level);
+                attachments = attachments.plus(require(role).name(), level);
             }
-            case RoleChange.DetachServiceLevel(String role) -> attachments.remove(role);
+            case RoleChange.DetachServiceLevel(String role) -> attachments = attachments.minus(role);
             case RoleChange.PutPagingKey(PagingKey key) -> {
                 assert pagingKey == null : "Replacing the key would invalidate paging states";
                 pagingKey = key;
@@ -91,7 +95,7 @@ final class CatalogEdit {
     private void put(Role role) {
         Role existing = roles.get(role.name());
         Role kept = existing == null ? Role.named(role.name()).withId(++lastId) : existing;
-        roles.put(
+        roles = roles.plus(
                 role.name(),
                 role.withId(kept.id())
                         .withMemberOf(kept.memberOf())
@@ -100,11 +104,15 @@ final class CatalogEdit {
     }
 
     private void drop(String name) {
-        roles.remove(require(name).name());
-        roles.replaceAll((_, role) -> withoutMembership(role, name));
-        identities.values().removeIf(name::equals);
-        keys.values().removeIf(key -> key.role().equals(name));
-        attachments.remove(name);
+        roles = roles.minus(require(name).name());
+        for (Role role : roles.asMap().values()) {
+            if (role.memberOf().contains(name)) {
+                roles = roles.plus(role.name(), withoutMembership(role, name));
+            }
+        }
+        identities = identities.minusValues(name::equals);
+        keys = keys.minusValues(key -> key.role().equals(name));
+        attachments = attachments.minus(name);
         revokeAllOn(Set.of(Resource.role(name)));
     }
 
@@ -126,25 +134,28 @@ final class CatalogEdit {
         } else {
             grants.put(resource, Collections.unmodifiableSet(Permission.fromMask(mask)));
         }
-        roles.put(name, role.withGrants(grants));
+        roles = roles.plus(name, role.withGrants(grants));
     }
 
     private void changeKeyGrants(String name, Consumer<Set<KeyGrant>> change) {
         Role role = require(name);
         Set<KeyGrant> grants = new TreeSet<>(role.keyGrants());
         change.accept(grants);
-        roles.put(name, role.withKeyGrants(grants));
+        roles = roles.plus(name, role.withKeyGrants(grants));
     }
 
     void revokeAllOn(Set<Resource> resources) {
-        roles.replaceAll((_, role) -> {
-            Map<Resource, Set<Permission>> grants = new TreeMap<>(role.grants());
-            Set<KeyGrant> keyGrants = new TreeSet<>(role.keyGrants());
-            Role rest = grants.keySet().removeAll(resources) ? role.withGrants(grants) : role;
-            return keyGrants.removeIf(grant -> resources.contains(grant.table()))
-                    ? rest.withKeyGrants(keyGrants)
-                    : rest;
-        });
+        Predicate<KeyGrant> isRevoked = grant -> resources.contains(grant.table());
+        for (Role role : roles.asMap().values()) {
+            for (Resource resource : role.grants().keySet()) {
+                if (resources.contains(resource)) {
+                    changeGrant(role.name(), resource, 0, Permission.mask(role.grantedOn(resource)));
+                }
+            }
+            if (!role.keyGrants().isEmpty() && role.keyGrants().stream().anyMatch(isRevoked)) {
+                changeKeyGrants(role.name(), grants -> grants.removeIf(isRevoked));
+            }
+        }
     }
 
     private Role require(String name) {

@@ -1,11 +1,11 @@
 package io.helenus.engine.cluster.auth;
 
+import io.helenus.engine.schema.DiffableMap;
 import io.helenus.engine.schema.Schema;
 import java.net.InetAddress;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +16,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// All roles, certificate identities, access keys, CIDR groups and service levels of a cluster at one epoch. Immutable. A metadata change that does
@@ -28,12 +29,12 @@ public final class RoleCatalog {
     public static final int NAME_BYTES_MAX = 2048;
 
     private final long lastId;
-    private final SortedMap<String, Role> roles;
-    private final SortedMap<String, String> identities;
-    private final SortedMap<String, List<Cidr>> cidrGroups;
-    private final SortedMap<String, ServiceLevel> serviceLevels;
-    private final SortedMap<String, String> attachments;
-    private final SortedMap<String, AccessKey> accessKeys;
+    final DiffableMap<String, Role> roles;
+    final DiffableMap<String, String> identities;
+    final DiffableMap<String, List<Cidr>> cidrGroups;
+    final DiffableMap<String, ServiceLevel> serviceLevels;
+    final DiffableMap<String, String> attachments;
+    final DiffableMap<String, AccessKey> accessKeys;
     private final @Nullable PagingKey pagingKey;
     private final Map<String, RoleAccess> accessByRole = new ConcurrentHashMap<>();
 
@@ -46,14 +47,24 @@ public final class RoleCatalog {
             Map<String, String> attachments,
             Map<String, AccessKey> accessKeys,
             @Nullable PagingKey pagingKey) {
-        this.accessKeys = Collections.unmodifiableSortedMap(new TreeMap<>(accessKeys));
-        this.pagingKey = pagingKey;
+        this(lastId, DiffableMap.of(roles), DiffableMap.of(identities), DiffableMap.of(cidrGroups), DiffableMap.of(serviceLevels), DiffableMap.of(attachments), DiffableMap.of(accessKeys), pagingKey);
+    }
+
+    RoleCatalog(long lastId, DiffableMap<String, Role> roles, DiffableMap<String, String> identities, DiffableMap<String, List<Cidr>> cidrGroups, DiffableMap<String, ServiceLevel> serviceLevels, DiffableMap<String, String> attachments, DiffableMap<String, AccessKey> accessKeys, @Nullable PagingKey pagingKey) {
         this.lastId = lastId;
-        this.roles = Collections.unmodifiableSortedMap(new TreeMap<>(roles));
-        this.identities = Collections.unmodifiableSortedMap(new TreeMap<>(identities));
-        this.cidrGroups = Collections.unmodifiableSortedMap(new TreeMap<>(cidrGroups));
-        this.serviceLevels = Collections.unmodifiableSortedMap(new TreeMap<>(serviceLevels));
-        this.attachments = Collections.unmodifiableSortedMap(new TreeMap<>(attachments));
+        this.roles = roles;
+        this.identities = identities;
+        this.cidrGroups = cidrGroups;
+        this.serviceLevels = serviceLevels;
+        this.attachments = attachments;
+        this.accessKeys = accessKeys;
+        this.pagingKey = pagingKey;
+    }
+
+    /// The entries that another catalog lacks or has with other values. They may refer to roles that are not among them. If both
+    /// catalogs are derived from one, the time grows with the changes since then.
+    public RoleCatalog notIn(RoleCatalog other) {
+        return new RoleCatalog(lastId, roles.notIn(other.roles), identities.notIn(other.identities), cidrGroups.notIn(other.cidrGroups), serviceLevels.notIn(other.serviceLevels), attachments.notIn(other.attachments), accessKeys.notIn(other.accessKeys), pagingKey);
     }
 
     /// The id of the role that was created last; 0 if there has never been one.
@@ -63,7 +74,7 @@ public final class RoleCatalog {
 
     /// The number of roles that have ever been dropped.
     public long droppedCount() {
-        return lastId - roles.size();
+        return lastId - roles().size();
     }
 
     /// Null below feature level 7, and until the first role is created.
@@ -73,11 +84,11 @@ public final class RoleCatalog {
 
     /// Whether there is no role.
     public boolean isEmpty() {
-        return roles.isEmpty();
+        return roles().isEmpty();
     }
 
     public SortedMap<String, Role> roles() {
-        return roles;
+        return roles.asMap();
     }
 
     public @Nullable Role role(String name) {
@@ -86,7 +97,7 @@ public final class RoleCatalog {
 
     /// Role names by certificate identity.
     public SortedMap<String, String> identities() {
-        return identities;
+        return identities.asMap();
     }
 
     public @Nullable String roleOfIdentity(String identity) {
@@ -95,25 +106,25 @@ public final class RoleCatalog {
 
     /// By id.
     public SortedMap<String, AccessKey> accessKeys() {
-        return accessKeys;
+        return accessKeys.asMap();
     }
 
     public List<AccessKey> accessKeysOf(String role) {
-        return accessKeys.values().stream().filter(key -> key.role().equals(role)).toList();
+        return accessKeys().values().stream().filter(key -> key.role().equals(role)).toList();
     }
 
     public SortedMap<String, List<Cidr>> cidrGroups() {
-        return cidrGroups;
+        return cidrGroups.asMap();
     }
 
     /// By name, without the default level.
     public SortedMap<String, ServiceLevel> serviceLevels() {
-        return serviceLevels;
+        return serviceLevels.asMap();
     }
 
     /// The names of service levels, by the role that they are attached to.
     public SortedMap<String, String> attachments() {
-        return attachments;
+        return attachments.asMap();
     }
 
     /// The effective permissions of a role. A role that does not exist has none.
@@ -144,7 +155,7 @@ public final class RoleCatalog {
 
     /// A role and all roles that it is a member of, directly or not; empty if it does not exist.
     public SortedMap<String, Role> withInherited(String name) {
-        return withInherited(name, roles);
+        return withInherited(name, roles());
     }
 
     static SortedMap<String, Role> withInherited(String name, Map<String, Role> roles) {
@@ -163,7 +174,7 @@ public final class RoleCatalog {
     public SortedSet<String> cidrGroupsOf(InetAddress address) {
         SortedSet<String> groups = new TreeSet<>();
         int longest = -1;
-        for (Map.Entry<String, List<Cidr>> group : cidrGroups.entrySet()) {
+        for (Map.Entry<String, List<Cidr>> group : cidrGroups().entrySet()) {
             for (Cidr cidr : group.getValue()) {
                 if (cidr.prefixLength() >= longest && cidr.contains(address)) {
                     if (cidr.prefixLength() > longest) {
@@ -189,14 +200,15 @@ public final class RoleCatalog {
     public RoleCatalog withoutDropped(Schema before, Schema after) {
         // The system tables depend on the release, so a resource that neither schema has is kept.
         SortedSet<Resource> dropped = new TreeSet<>();
-        for (Role role : roles.values()) {
-            List<Resource> resources = new ArrayList<>(role.grants().keySet());
-            role.keyGrants().forEach(grant -> resources.add(grant.table()));
-            for (Resource resource : resources) {
-                if (!resource.existsIn(after) && resource.existsIn(before)) {
-                    dropped.add(resource);
-                }
-            }
+        Consumer<Resource> check =
+                resource -> {
+                    if (!resource.existsIn(after) && resource.existsIn(before)) {
+                        dropped.add(resource);
+                    }
+                };
+        for (Role role : roles().values()) {
+            role.grants().keySet().forEach(check);
+            role.keyGrants().forEach(grant -> check.accept(grant.table()));
         }
         if (dropped.isEmpty()) {
             return this;
@@ -209,7 +221,7 @@ public final class RoleCatalog {
     /// Moves the grants on a renamed table to its new name. Returns this instance if there are none.
     public RoleCatalog withGrantsMoved(Resource from, Resource to) {
         List<RoleChange> changes = new ArrayList<>();
-        for (Role role : roles.values()) {
+        for (Role role : roles().values()) {
             Set<Permission> granted = role.grantedOn(from);
             if (!granted.isEmpty()) {
                 changes.add(new RoleChange.Revoke(role.name(), from, granted));

@@ -4,7 +4,6 @@ import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterPlanner;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.ClusterTransformation;
-import io.helenus.engine.cluster.RoleCodec;
 import io.helenus.engine.cluster.auth.PagingKey;
 import io.helenus.engine.cluster.auth.Resource;
 import io.helenus.engine.cluster.auth.RoleCatalog;
@@ -44,6 +43,7 @@ public final class RoleService implements Roles {
     private final Timer timer;
     private final MonotonicClock nanoTime;
     private final SecureRandom random;
+    private final CatalogSize size = new CatalogSize();
 
     public RoleService(
             ClusterMetadata metadata, Timer timer, MonotonicClock nanoTime, SecureRandom random) {
@@ -121,9 +121,9 @@ public final class RoleService implements Roles {
             return new ClusterTransformation.ChangeRoles(changes);
         }
 
-        private static void requireWithinLimit(RoleCatalog catalog, List<RoleChange> changes) {
-            int bytes = RoleCodec.size(catalog.apply(changes));
-            if (bytes > CATALOG_BYTES_MAX && bytes > RoleCodec.size(catalog)) {
+        private void requireWithinLimit(RoleCatalog catalog, List<RoleChange> changes) {
+            int bytes = size.of(catalog.apply(changes));
+            if (bytes > CATALOG_BYTES_MAX && bytes > size.of(catalog)) {
                 throw CqlException.invalid(
                         "Roles and permissions would take %s bytes, the limit is %s"
                                 .formatted(bytes, CATALOG_BYTES_MAX));
