@@ -475,17 +475,20 @@ public final class WriteExecution {
     /// The partitions in which something is read.
     private long[] tokens(Worker worker, Request request, List<BatchPart> parts) {
         long micros = wallMicros.getAsLong();
-        long[] tokens = {};
+        long[] tokens = new long[parts.size()];
+        int count = 0;
         for (BatchPart part : parts) {
             if (part.isDependent()) {
                 worker.startEvaluation(request, worker.inOrder(part.bound(), part.given()), micros);
                 long[] more = part.write().plan().tokens(worker.workspace);
-                int count = tokens.length;
-                tokens = Arrays.copyOf(tokens, count + more.length);
+                if (count + more.length > tokens.length) {
+                    tokens = Arrays.copyOf(tokens, 2 * count + more.length);
+                }
                 System.arraycopy(more, 0, tokens, count, more.length);
+                count += more.length;
             }
         }
-        return tokens;
+        return count == tokens.length ? tokens : Arrays.copyOf(tokens, count);
     }
 
     /// The key of the row that an unconditional statement reads and writes; null if the batch touches anything else.
