@@ -5,7 +5,9 @@ import io.helenus.engine.schema.TableSchema;
 import io.helenus.sstable.model.RestartException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +41,7 @@ public final class VirtualListing {
     private final VirtualQuery query;
     private final boolean isByName;
     private final Entry root;
+    private final Map<TableSchema, Boolean> keyPermissions = new IdentityHashMap<>();
     private long work;
     private long workMax;
 
@@ -57,6 +60,18 @@ public final class VirtualListing {
 
     VirtualQuery query() {
         return query;
+    }
+
+    boolean mayReadKeys(TableSchema table) {
+        return keyPermissions.computeIfAbsent(table, query.viewer().mayReadKeys()::test);
+    }
+
+    /// Whether a client has the role and the permissions with which the rows have been computed.
+    public boolean isFor(VirtualQuery.Viewer viewer) {
+        return Objects.equals(viewer.role(), query.viewer().role())
+                && viewer.mayMonitor() == query.viewer().mayMonitor()
+                && keyPermissions.entrySet().stream()
+                        .allMatch(it -> viewer.mayReadKeys().test(it.getKey()) == it.getValue());
     }
 
     /// The rows and groups that all walks have computed or visited.

@@ -91,7 +91,9 @@ public final class VirtualRows {
         return listing.query().names().get(column);
     }
 
+    /// The listing records the permissions that a table checks here; see [VirtualListing#isFor].
     public VirtualQuery.Viewer viewer() {
-        return listing.query().viewer();
+        VirtualQuery.Viewer client = listing.query().viewer();
+        return new VirtualQuery.Viewer(client.role(), client.mayMonitor(), listing::mayReadKeys);
     }
 }

@@ -9,11 +9,15 @@ public final class AllRows {
     private AllRows() {}
 
     public static List<byte[][]> of(VirtualTable table) {
-        List<byte[][]> rows = new ArrayList<>();
         var query =
                 new VirtualQuery(Map.of(), false, new VirtualQuery.Viewer(null, true, _ -> true));
+        return of(new VirtualListing(table, query));
+    }
+
+    static List<byte[][]> of(VirtualListing listing) {
+        List<byte[][]> rows = new ArrayList<>();
         boolean _ =
-                new VirtualListing(table, query)
+                listing
                         .walk(
                                 null,
                                 Integer.MAX_VALUE,

@@ -9,6 +9,7 @@ import io.helenus.gossip.ring.Murmur3Token;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 final class ComputedTableTest {
@@ -25,6 +26,22 @@ final class ComputedTableTest {
                 rows.add().text("b", "x").text("a", a).set("c", Wire.int32(c));
             }
         }
+    }
+
+    @Test
+    void aListingIsOnlyForThePermissionsThatItHasUsed() {
+        VirtualTable table =
+                ComputedTable.of(
+                        TABLE,
+                        rows -> assertThat(rows.viewer().mayReadKeys().test(TABLE)).isTrue());
+        var viewer = new VirtualQuery.Viewer("app", false, _ -> true);
+        var listing = new VirtualListing(table, new VirtualQuery(Map.of(), false, viewer));
+        assertThat(AllRows.of(listing)).isEmpty();
+
+        assertThat(listing.isFor(new VirtualQuery.Viewer("app", false, _ -> true))).isTrue();
+        assertThat(listing.isFor(new VirtualQuery.Viewer("app", false, _ -> false))).isFalse();
+        assertThat(listing.isFor(new VirtualQuery.Viewer("app", true, _ -> true))).isFalse();
+        assertThat(listing.isFor(new VirtualQuery.Viewer("other", false, _ -> true))).isFalse();
     }
 
     @Test

@@ -497,6 +497,7 @@ final class PageWriter {
             int protocolVersion,
             boolean skipMetadata,
             byte @Nullable [] changedMetadataId,
+            int stateVersion,
             long fingerprint) {
         Grouping grouping = plan().grouping();
         if (grouping != null && (group.isOpen() || grouping.isAll())) {
@@ -512,7 +513,7 @@ final class PageWriter {
         if ((hasMore || full) && rowsLeft > 0) {
             state =
                     PagingState.encode(
-                            isSorted,
+                            stateVersion,
                             fingerprint,
                             rowsLeft,
                             lastLeftInPartition,

@@ -12,11 +12,20 @@ import org.jspecify.annotations.Nullable;
 record PagingState(int rowsLeft, int leftInPartition, int keyIndex, byte[] lastKey) {
     private static final int VERSION = 1;
     private static final int SORTED_VERSION = 2;
+    private static final int VIRTUAL_VERSION = 4;
+    private static final int SORTED_VIRTUAL_VERSION = 5;
     private static final int KEY_OFFSET = 1 + Long.BYTES + 4 * Integer.BYTES;
     private static final int BYTES_MIN = KEY_OFFSET + Integer.BYTES;
 
+    static int version(boolean isSorted, boolean isVirtual) {
+        if (isVirtual) {
+            return isSorted ? SORTED_VIRTUAL_VERSION : VIRTUAL_VERSION;
+        }
+        return isSorted ? SORTED_VERSION : VERSION;
+    }
+
     static byte[] encode(
-            boolean isSorted,
+            int version,
             long fingerprint,
             int rowsLeft,
             int leftInPartition,
@@ -24,7 +33,7 @@ record PagingState(int rowsLeft, int leftInPartition, int keyIndex, byte[] lastK
             byte[] key,
             int keyLength) {
         ByteWriter out = new ByteWriter(BYTES_MIN + keyLength);
-        out.writeByte(isSorted ? SORTED_VERSION : VERSION).writeLong(fingerprint);
+        out.writeByte(version).writeLong(fingerprint);
         out.writeInt(rowsLeft).writeInt(leftInPartition).writeInt(keyIndex);
         out.writeInt(keyLength).writeBytes(key, 0, keyLength);
         out.writeInt(Checksums.crc32c(out.array(), 0, out.length()));
@@ -33,7 +42,7 @@ record PagingState(int rowsLeft, int leftInPartition, int keyIndex, byte[] lastK
 
     /// @throws CqlException if it is altered or of another statement
     static @Nullable PagingState decode(
-            byte @Nullable [] state, long fingerprint, boolean isSorted) {
+            byte @Nullable [] state, long fingerprint, int version) {
         if (state == null) {
             return null;
         }
@@ -42,8 +51,8 @@ record PagingState(int rowsLeft, int leftInPartition, int keyIndex, byte[] lastK
                 || Checksums.crc32c(state, 0, bodyLength) != ByteWriter.getInt(state, bodyLength)) {
             throw CqlException.protocol("Invalid value for the paging state: it is damaged");
         }
-        int version = isSorted ? SORTED_VERSION : VERSION;
-        if (state[0] != version) {
+        // Release 1.3 writes version 1 for virtual tables too. Its last key suffices to resume.
+        if (state[0] != version && !(state[0] == VERSION && version == VIRTUAL_VERSION)) {
             throw CqlException.protocol(
                     "Invalid value for the paging state: version %s, expected %s"
                             .formatted(state[0], version));

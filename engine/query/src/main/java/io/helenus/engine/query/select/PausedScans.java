@@ -1,7 +1,6 @@
 package io.helenus.engine.query.select;
 
 import io.helenus.engine.schema.system.VirtualListing;
-import io.helenus.engine.schema.system.VirtualQuery;
 import java.lang.ref.SoftReference;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -18,26 +17,10 @@ public final class PausedScans {
     /// The greatest age of the rows on a later page.
     private static final long AGE_MICROS_MAX = 10_000_000;
 
-    /// A client may change its bound values between pages, and another client may present its paging state.
+    /// A client may change its bound values between pages.
     ///
     /// @param id is chosen for the first page, and passed on in the paging state
-    record Key(
-            int id,
-            UUID table,
-            Map<String, Set<String>> names,
-            boolean reversed,
-            @Nullable String role,
-            boolean mayMonitor) {
-        Key(int id, UUID table, VirtualQuery query) {
-            this(
-                    id,
-                    table,
-                    query.names(),
-                    query.reversed(),
-                    query.viewer().role(),
-                    query.viewer().mayMonitor());
-        }
-    }
+    record Key(int id, UUID table, Map<String, Set<String>> names, boolean reversed) {}
 
     record Scan(VirtualListing listing, long begunMicros) {}
 

@@ -27,7 +27,6 @@ import io.helenus.engine.query.term.TermBinder;
 import io.helenus.engine.query.term.ValueTerm;
 import io.helenus.engine.schema.ColumnKind;
 import io.helenus.engine.schema.ColumnSchema;
-import io.helenus.engine.schema.SchemaNames;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.schema.view.HiddenCells;
 import io.helenus.engine.storage.index.format.ColumnIndex;
@@ -290,9 +289,7 @@ public final class SelectAnalyzer {
             crc.update(table.id().toString().getBytes(StandardCharsets.UTF_8));
         }
         // A change feed and its table must not accept each other's paging states.
-        long fingerprint = crc.getValue() << 32 ^ table.id().hashCode() ^ (readsChanges ? 1 : 0);
-        // Release 1.3 would take the key index of a virtual table for a number of rows to skip.
-        return SchemaNames.isSystem(table.keyspace()) ? fingerprint ^ (2L << 32 | 2) : fingerprint;
+        return crc.getValue() << 32 ^ table.id().hashCode() ^ (readsChanges ? 1 : 0);
     }
 
     private void selection(

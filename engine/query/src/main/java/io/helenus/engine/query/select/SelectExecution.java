@@ -151,7 +151,7 @@ public final class SelectExecution {
             values.clear();
             return commands.writeRow(selectPlan, table);
         }
-        bindValues(selectPlan, request);
+        bindValues(selectPlan, request, false);
         ReadCommand command = commands.write(selectPlan, table, values.resumed());
         if (command.kind() == ReadCommand.Kind.SCAN && selectPlan.isLikelySmall(request)) {
             command.fillCache();
@@ -258,8 +258,8 @@ public final class SelectExecution {
         values.check(selectPlan);
     }
 
-    private void bindValues(SelectPlan selectPlan, Request asked) {
-        values.bind(selectPlan, asked);
+    private void bindValues(SelectPlan selectPlan, Request asked, boolean isVirtual) {
+        values.bind(selectPlan, asked, isVirtual);
         PagingState resumed = values.resumed();
         if (resumed != null) {
             page.start(selectPlan, asked, resumed.rowsLeft(), guard.pageBytesMax());
@@ -416,7 +416,7 @@ public final class SelectExecution {
     public void executeVirtual(
             SelectPlan selectPlan, Request request, VirtualRead read, ByteWriter body) {
         start(selectPlan, request);
-        bindValues(selectPlan, request);
+        bindValues(selectPlan, request, true);
         try {
             new VirtualScan(selectPlan, workspace, values, page)
                     .run(read, request.mayBlock() ? Integer.MAX_VALUE : LoopLimits.VIRTUAL_ENTRIES);
@@ -436,7 +436,7 @@ public final class SelectExecution {
         if (request.guardrails != null) {
             guard(selectPlan, request, request.guardrails);
         }
-        bindValues(selectPlan, request);
+        bindValues(selectPlan, request, false);
         page.useOrdinarySize();
         SuppliedPage supplied =
                 new SuppliedPage(page, budget, workspace.evaluation, values.resumed());
@@ -460,7 +460,7 @@ public final class SelectExecution {
             changed = selectPlan.metadata().id();
             skip = false;
         }
-        page.finish(body, asked.protocolVersion, skip, changed, values.fingerprint());
+        page.finish(body, asked.protocolVersion, skip, changed, values.stateVersion(), values.fingerprint());
         guard.finish(selectPlan, asked, pageBytes); // logs, so it follows the last restart point
         if (!selectPlan.simpleRow()) {
             values.warnOfWildcards(asked);

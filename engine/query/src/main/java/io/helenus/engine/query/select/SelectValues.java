@@ -31,6 +31,7 @@ final class SelectValues {
     private int perPartitionLimit;
     private float[] wantedVector = {};
     private long fingerprint;
+    private int stateVersion;
     private @Nullable PagingState resumed;
     private @Nullable PagingState resumedSort;
     private final List<RowFilter.Check> patterns = new ArrayList<>();
@@ -71,11 +72,13 @@ final class SelectValues {
     /// For a plan of a single row, which needs none of them.
     void clear() {
         fingerprint = 0;
+        stateVersion = PagingState.version(false, false);
         resumed = null;
     }
 
-    void bind(SelectPlan plan, Request request) {
+    void bind(SelectPlan plan, Request request, boolean isVirtual) {
         clear();
+        stateVersion = PagingState.version(plan.sorted(), isVirtual);
         fingerprint = fingerprint(plan, request);
         perPartitionLimit = limit(plan.perPartitionLimit());
         checks.clear();
@@ -94,7 +97,7 @@ final class SelectValues {
             checkNearest(limit(plan.limit()), request);
         }
         byte[] plain = cipher.decrypt(request.pagingState, plan);
-        PagingState state = PagingState.decode(plain, fingerprint, plan.sorted());
+        PagingState state = PagingState.decode(plain, fingerprint, stateVersion);
         resumed = plan.sorted() ? null : state;
         resumedSort = plan.sorted() ? state : null;
     }
@@ -218,6 +221,10 @@ final class SelectValues {
 
     float[] wantedVector() {
         return wantedVector;
+    }
+
+    int stateVersion() {
+        return stateVersion;
     }
 
     long fingerprint() {

@@ -75,9 +75,13 @@ final class VirtualScan implements VirtualListing.Visitor {
             page.startPartition(resumed.leftInPartition());
         }
         VirtualQuery query = new VirtualQuery(names(), plan.reversed(), read.viewer());
-        var key = new PausedScans.Key(scanId, table.id(), query);
+        var key = new PausedScans.Key(scanId, table.id(), query.names(), query.reversed());
         PausedScans.Scan paused =
                 resumed == null ? null : read.paused().take(key, read.nowMicros());
+        // A permission may have been revoked, or another client may present the paging state.
+        if (paused != null && !paused.listing().isFor(read.viewer())) {
+            paused = null;
+        }
         PausedScans.Scan scan =
                 paused != null
                         ? paused

@@ -33,7 +33,8 @@
 ///
 /// | field             | type     | meaning                                                      |
 /// |-------------------|----------|--------------------------------------------------------------|
-/// | version           | u8       | 1; 2 if the coordinator sorts: the last key is a sort key    |
+/// | version           | u8       | 1; 2 if the coordinator sorts: the last key is a sort key.   |
+/// |                   |          | 4 and 5 are the same for a virtual table                     |
 /// | fingerprint       | i64      | of the statement; of the table and its bound values. One of  |
 /// |                   |          | the two has to be the same                                   |
 /// | rows left         | i32      | of LIMIT                                                     |
@@ -43,6 +44,9 @@
 /// | last key          | u32 n, n | row key of the last row; after one of a partition alone `60` |
 /// |                   |          | instead of its position; after a group a bound behind it     |
 /// | checksum          | u32      | CRC32C of all before                                         |
+///
+/// Release 1.3 pages a virtual table by a count of rows, which differs between releases, so it must reject versions 4 and 5. Below
+/// feature level 10, a page of a virtual table therefore ends only at its byte limit.
 ///
 /// If the table has a masked primary key column, `PagingCipher` encrypts that state with AES-GCM. The AES key is the
 /// HMAC-SHA256 of the version, the salt, the table's id and the columns that the coordinator sorts by, under the
