@@ -29,6 +29,24 @@ public record StatementShape(String text, String key, List<Slot> slots) {
         return text.length() < CqlParser.TOKENS_MAX ? ShapeScanner.scan(text, onLiteral) : null;
     }
 
+    /// An upper bound of the parser's tokens. A run of letters is one, and a constant with its sign two.
+    int tokensMax() {
+        int tokens = 0;
+        for (int i = 0; i < key.length(); i++) {
+            char c = key.charAt(i);
+            boolean isInRun = i > 0 && isLetter(c) && isLetter(key.charAt(i - 1));
+            tokens += isInRun || LiteralReader.isSpace(c) ? 0 : 1;
+        }
+        for (Slot slot : slots) {
+            tokens += slot.value instanceof Term.Literal ? 1 : slot.end - slot.start;
+        }
+        return tokens;
+    }
+
+    private static boolean isLetter(char c) {
+        return c < 0x80 && Character.isLetter(c);
+    }
+
     public Template template() {
         StringBuilder out = new StringBuilder();
         List<Integer> offsets = new ArrayList<>(slots.size());

@@ -30,8 +30,8 @@ class RequestSizeTest {
             node.session().execute("CREATE KEYSPACE k");
             node.session().execute("CREATE TABLE k.t (p int, c int, PRIMARY KEY (p, c))");
             long _ = bytesPerStatement(node, 400); // loads classes
-            long few = bytesPerStatement(node, 500);
-            assertThat(bytesPerStatement(node, 5_000)).isLessThan(2 * few);
+            long few = bytesPerStatement(node, 600);
+            assertThat(bytesPerStatement(node, 6_000)).isLessThan(2 * few);
         }
     }
 }
