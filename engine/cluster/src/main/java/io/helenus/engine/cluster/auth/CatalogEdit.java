@@ -59,7 +59,8 @@ final class CatalogEdit {
                     changeKeyGrants(role, grants -> grants.remove(grant));
             case RoleChange.PutIdentity(String identity, String role) ->
                     identities = identities.plus(identity, require(role).name());
-            case RoleChange.DropIdentity(String identity) -> identities = identities.minus(identity);
+            case RoleChange.DropIdentity(String identity) ->
+                    identities = identities.minus(identity);
             case RoleChange.PutAccessKey(AccessKey key) -> {
                 Role _ = require(key.role());
                 keys = keys.plus(key.id(), key);
@@ -71,9 +72,11 @@ final class CatalogEdit {
                 }
             }
             case RoleChange.DropAccessKey(String id) -> keys = keys.minus(id);
-            case RoleChange.PutCidrGroup(String name, var cidrs) -> cidrGroups = cidrGroups.plus(name, cidrs);
+            case RoleChange.PutCidrGroup(String name, var cidrs) ->
+                    cidrGroups = cidrGroups.plus(name, cidrs);
             case RoleChange.DropCidrGroup(String name) -> cidrGroups = cidrGroups.minus(name);
-            case RoleChange.PutServiceLevel(var level) -> serviceLevels = serviceLevels.plus(level.name(), level);
+            case RoleChange.PutServiceLevel(var level) ->
+                    serviceLevels = serviceLevels.plus(level.name(), level);
             case RoleChange.DropServiceLevel(String name) -> {
                 serviceLevels = serviceLevels.minus(name);
                 attachments = attachments.minusValues(name::equals);
@@ -84,7 +87,8 @@ final class CatalogEdit {
                 }
                 attachments = attachments.plus(require(role).name(), level);
             }
-            case RoleChange.DetachServiceLevel(String role) -> attachments = attachments.minus(role);
+            case RoleChange.DetachServiceLevel(String role) ->
+                    attachments = attachments.minus(role);
             case RoleChange.PutPagingKey(PagingKey key) -> {
                 assert pagingKey == null : "Replacing the key would invalidate paging states";
                 pagingKey = key;
@@ -95,12 +99,13 @@ final class CatalogEdit {
     private void put(Role role) {
         Role existing = roles.get(role.name());
         Role kept = existing == null ? Role.named(role.name()).withId(++lastId) : existing;
-        roles = roles.plus(
-                role.name(),
-                role.withId(kept.id())
-                        .withMemberOf(kept.memberOf())
-                        .withGrants(kept.grants())
-                        .withKeyGrants(kept.keyGrants()));
+        roles =
+                roles.plus(
+                        role.name(),
+                        role.withId(kept.id())
+                                .withMemberOf(kept.memberOf())
+                                .withGrants(kept.grants())
+                                .withKeyGrants(kept.keyGrants()));
     }
 
     private void drop(String name) {
@@ -149,7 +154,8 @@ final class CatalogEdit {
         for (Role role : roles.asMap().values()) {
             for (Resource resource : role.grants().keySet()) {
                 if (resources.contains(resource)) {
-                    changeGrant(role.name(), resource, 0, Permission.mask(role.grantedOn(resource)));
+                    changeGrant(
+                            role.name(), resource, 0, Permission.mask(role.grantedOn(resource)));
                 }
             }
             if (!role.keyGrants().isEmpty() && role.keyGrants().stream().anyMatch(isRevoked)) {

@@ -47,10 +47,26 @@ public final class RoleCatalog {
             Map<String, String> attachments,
             Map<String, AccessKey> accessKeys,
             @Nullable PagingKey pagingKey) {
-        this(lastId, DiffableMap.of(roles), DiffableMap.of(identities), DiffableMap.of(cidrGroups), DiffableMap.of(serviceLevels), DiffableMap.of(attachments), DiffableMap.of(accessKeys), pagingKey);
+        this(
+                lastId,
+                DiffableMap.of(roles),
+                DiffableMap.of(identities),
+                DiffableMap.of(cidrGroups),
+                DiffableMap.of(serviceLevels),
+                DiffableMap.of(attachments),
+                DiffableMap.of(accessKeys),
+                pagingKey);
     }
 
-    RoleCatalog(long lastId, DiffableMap<String, Role> roles, DiffableMap<String, String> identities, DiffableMap<String, List<Cidr>> cidrGroups, DiffableMap<String, ServiceLevel> serviceLevels, DiffableMap<String, String> attachments, DiffableMap<String, AccessKey> accessKeys, @Nullable PagingKey pagingKey) {
+    RoleCatalog(
+            long lastId,
+            DiffableMap<String, Role> roles,
+            DiffableMap<String, String> identities,
+            DiffableMap<String, List<Cidr>> cidrGroups,
+            DiffableMap<String, ServiceLevel> serviceLevels,
+            DiffableMap<String, String> attachments,
+            DiffableMap<String, AccessKey> accessKeys,
+            @Nullable PagingKey pagingKey) {
         this.lastId = lastId;
         this.roles = roles;
         this.identities = identities;
@@ -64,7 +80,15 @@ public final class RoleCatalog {
     /// The entries that another catalog lacks or has with other values. They may refer to roles that are not among them. If both
     /// catalogs are derived from one, the time grows with the changes since then.
     public RoleCatalog notIn(RoleCatalog other) {
-        return new RoleCatalog(lastId, roles.notIn(other.roles), identities.notIn(other.identities), cidrGroups.notIn(other.cidrGroups), serviceLevels.notIn(other.serviceLevels), attachments.notIn(other.attachments), accessKeys.notIn(other.accessKeys), pagingKey);
+        return new RoleCatalog(
+                lastId,
+                roles.notIn(other.roles),
+                identities.notIn(other.identities),
+                cidrGroups.notIn(other.cidrGroups),
+                serviceLevels.notIn(other.serviceLevels),
+                attachments.notIn(other.attachments),
+                accessKeys.notIn(other.accessKeys),
+                pagingKey);
     }
 
     /// The id of the role that was created last; 0 if there has never been one.

@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -41,7 +40,7 @@ public final class VirtualListing {
     private final VirtualQuery query;
     private final boolean isByName;
     private final Entry root;
-    private final Map<TableSchema, Boolean> keyPermissions = new IdentityHashMap<>();
+    private final IdentityHashMap<TableSchema, Boolean> keyPermissions = new IdentityHashMap<>();
     private long work;
     private long workMax;
 

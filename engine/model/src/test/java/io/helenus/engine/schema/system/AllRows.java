@@ -17,21 +17,20 @@ public final class AllRows {
     static List<byte[][]> of(VirtualListing listing) {
         List<byte[][]> rows = new ArrayList<>();
         boolean _ =
-                listing
-                        .walk(
-                                null,
-                                Integer.MAX_VALUE,
-                                new VirtualListing.Visitor() {
-                                    @Override
-                                    public boolean selects(VirtualKey key) {
-                                        return true;
-                                    }
+                listing.walk(
+                        null,
+                        Integer.MAX_VALUE,
+                        new VirtualListing.Visitor() {
+                            @Override
+                            public boolean selects(VirtualKey key) {
+                                return true;
+                            }
 
-                                    @Override
-                                    public boolean row(VirtualKey key, byte[][] values) {
-                                        return rows.add(values);
-                                    }
-                                });
+                            @Override
+                            public boolean row(VirtualKey key, byte[][] values) {
+                                return rows.add(values);
+                            }
+                        });
         return rows;
     }
 }

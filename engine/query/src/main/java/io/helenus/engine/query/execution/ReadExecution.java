@@ -460,7 +460,8 @@ public final class ReadExecution {
         }
         if (request.pageSize > 0
                 && coordinator.environment().epochs().featureLevel() < FeatureLevel.TEN) {
-            // A driver may request the next page from a node of release 1.3, which cannot resume it.
+            // A driver may request the next page from a node of release 1.3, which cannot resume
+            // it.
             request.pageSize = Integer.MAX_VALUE - 1;
         }
         long begun = wallMicros.getAsLong();

@@ -41,8 +41,7 @@ record PagingState(int rowsLeft, int leftInPartition, int keyIndex, byte[] lastK
     }
 
     /// @throws CqlException if it is altered or of another statement
-    static @Nullable PagingState decode(
-            byte @Nullable [] state, long fingerprint, int version) {
+    static @Nullable PagingState decode(byte @Nullable [] state, long fingerprint, int version) {
         if (state == null) {
             return null;
         }

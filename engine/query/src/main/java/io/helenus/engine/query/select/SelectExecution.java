@@ -460,7 +460,13 @@ public final class SelectExecution {
             changed = selectPlan.metadata().id();
             skip = false;
         }
-        page.finish(body, asked.protocolVersion, skip, changed, values.stateVersion(), values.fingerprint());
+        page.finish(
+                body,
+                asked.protocolVersion,
+                skip,
+                changed,
+                values.stateVersion(),
+                values.fingerprint());
         guard.finish(selectPlan, asked, pageBytes); // logs, so it follows the last restart point
         if (!selectPlan.simpleRow()) {
             values.warnOfWildcards(asked);

@@ -19,11 +19,14 @@ final class CatalogSizeTest {
         RoleCatalog catalog = RoleCatalog.EMPTY;
         for (int i = 0; i < count; i++) {
             String name = "r" + i;
-            catalog = catalog.apply(List.of(
-                    new RoleChange.PutRole(Role.named(name)),
-                    new RoleChange.PutIdentity("identity of " + name, name),
-                    new RoleChange.PutAccessKey(new AccessKey("key of " + name, name, "secret")),
-                    RoleChange.Grant.all(name, Resource.role("r0"))));
+            catalog =
+                    catalog.apply(
+                            List.of(
+                                    new RoleChange.PutRole(Role.named(name)),
+                                    new RoleChange.PutIdentity("identity of " + name, name),
+                                    new RoleChange.PutAccessKey(
+                                            new AccessKey("key of " + name, name, "secret")),
+                                    RoleChange.Grant.all(name, Resource.role("r0"))));
         }
         return catalog;
     }
@@ -32,13 +35,14 @@ final class CatalogSizeTest {
     void itIsTheEncodedSizeOfRelatedAndUnrelatedCatalogs() {
         RoleCatalog base = withRoles(300);
         CatalogSize size = new CatalogSize();
-        for (RoleCatalog catalog : List.of(
-                base,
-                base.apply(List.of(new RoleChange.GrantRole("r1", "r2"))),
-                base.apply(List.of(new RoleChange.DropRole("r0"))),
-                RoleCodec.decode(ByteBuffer.wrap(RoleCodec.encode(base))),
-                withRoles(2),
-                RoleCatalog.EMPTY)) {
+        for (RoleCatalog catalog :
+                List.of(
+                        base,
+                        base.apply(List.of(new RoleChange.GrantRole("r1", "r2"))),
+                        base.apply(List.of(new RoleChange.DropRole("r0"))),
+                        RoleCodec.decode(ByteBuffer.wrap(RoleCodec.encode(base))),
+                        withRoles(2),
+                        RoleCatalog.EMPTY)) {
             assertThat(size.of(catalog)).isEqualTo(RoleCodec.size(catalog));
         }
     }
