@@ -1,4 +1,4 @@
-"""How soon a new node helps: three nodes with three replicas get a fourth, at a rate that makes its join last minutes.
+"""How soon a new node helps: three nodes with three replicas get a fourth, whose join lasts minutes.
 
     relief.sh [--servers NAME,...] [--mebibytes N] [--seconds N] ...
 

@@ -68,7 +68,8 @@ class HelenusNode:
     def ready(self) -> None:
         """A node serves clients from the first step of its join."""
         self.server.ready(STEP_SECONDS)
-        harness.wait_until("the join", lambda: admin(self.address, "info")["bootstrap_state"] == "COMPLETED", STEP_SECONDS)
+        harness.wait_until("the join", lambda: admin(self.address, "info")["bootstrap_state"] == "COMPLETED",
+                           STEP_SECONDS)
 
     def command(self, name: str) -> None:
         if name == "cleanup":  # it is automatic
