@@ -65,8 +65,9 @@
 /// costs no time. The switch and the end of the last step are the entries that change the node's state. A crash repeats at most the
 /// step in progress. A paused operation keeps its step and stops streaming; it repeats that step when it is resumed.
 ///
-/// The duration is estimated at the configured rate, or 500 MiB/s, and then measured. A step takes ranges from the source with the highest disk usage and traffic first, and gives each receiver the same part of its
-/// work. A leaving node's ranges go straight to their final replicas. An operation that lowers the number of replicas takes one step,
+/// The duration is estimated at the configured rate, or 500 MiB/s, and then measured. A step takes ranges from the source with the
+/// highest disk usage and traffic first, and gives each receiver the same part of its work.
+/// A leaving node's ranges go straight to their final replicas. An operation that lowers the number of replicas takes one step,
 /// because quorums are counted for a keyspace and not for a range.
 ///
 /// A joining node starts its services and its client ports after its first switch, and drivers get its final tokens then. It
