@@ -94,9 +94,7 @@ public record StepPolicy(
     /// @param isFirst whether the step should be smaller, to bring relief and a measurement early
     double stepShare(double operationSeconds, boolean isFirst) {
         double least = (isFirst ? FIRST_STEP_PART : 1) / STEPS_MAX;
-        return steps > 0
-                ? 1.0 / steps
-                : Math.clamp(STEP_SECONDS_MIN / operationSeconds, least, 1);
+        return steps > 0 ? 1.0 / steps : Math.clamp(STEP_SECONDS_MIN / operationSeconds, least, 1);
     }
 
     /// How urgently each source needs relief: its disk usage plus its traffic, which counts the less, the fuller the fullest disk is.
