@@ -127,6 +127,7 @@ final class OnlyCopyTest {
                 "the restore ends",
                 60,
                 () -> !script.cluster.state().schema().table("ks", "copy").isBeingRestored());
+        script.define(); // waits for schema agreement
         assertThat(script.execute(survivor, ALL, "SELECT k FROM copy")).containsExactly(List.of(1));
     }
 
