@@ -438,11 +438,11 @@ public final class ClusterState {
     }
 
     /// Whether clients learn of a node and its tokens. They get a joining node's final tokens as soon as it serves reads, because most
-    /// drivers do not reread them. A node that it replaces has the same tokens.
+    /// drivers do not reread them. A node that it replaces has the same tokens. A leaving node is withdrawn before it closes its
+    /// connections, because drivers close them gracefully only to a node that is no longer listed.
     public boolean isKnownToClients(ClusterNode node) {
         UUID replacement = operations.replacementOf(node.hostId());
-        return (node.state() != NodeState.JOINING || isPartlyHandedOver(node))
-                && (replacement == null || !servesReads(require(replacement)));
+        return servesReads(node) && (replacement == null || !servesReads(require(replacement)));
     }
 
     /// The step that is to be streamed now; null if the operation that goes first has none open, is paused, or takes a single step.

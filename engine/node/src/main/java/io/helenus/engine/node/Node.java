@@ -366,6 +366,7 @@ public final class Node implements AutoCloseable {
             peers.listen(node, access.streamSecurity());
         }
         services.start();
+        control.beforeLeaving(safeStop::beforeLeaving);
         control.started();
         metadata.resumeOperations(node.health(), control::resumeDecommission);
         if (!isJoining) {

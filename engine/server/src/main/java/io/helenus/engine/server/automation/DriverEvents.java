@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /// - `NEW_NODE` when a node has token ranges and serves clients, not earlier: a client may connect at once.
 /// - `UP` after that, and whenever it serves clients again.
 /// - `DOWN` when it cannot be reached or has closed its port for clients.
-/// - `MOVED_NODE` when it has other tokens, `REMOVED_NODE` when it has left. A client that asks for its
+/// - `MOVED_NODE` when it has other tokens, `REMOVED_NODE` when it has handed over its last ranges. A client that asks for its
 ///   peers then does not find it any more.
 /// - `REMOVED_NODE` for the old address and `NEW_NODE` for the new one when its address for clients changes.
 /// - `REMOVED_NODE` before `DOWN` when a node with a stop permit closes its port, and `NEW_NODE` when it is back. Most

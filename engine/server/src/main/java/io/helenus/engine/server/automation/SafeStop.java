@@ -151,6 +151,15 @@ public final class SafeStop implements NodeService {
             NativeServer server = clients.get();
             if (server != null) {
                 dismissDrivers(server);
+                // With a permit, the other nodes tell their drivers once gossip reports the closed
+                // port.
+                if (node.cluster()
+                        .state()
+                        .automation()
+                        .stopPermits()
+                        .contains(node.cluster().hostId())) {
+                    awaitClients(server);
+                }
             }
             if (own.isServingClients()) {
                 own.stopServingClients();
@@ -168,16 +177,30 @@ public final class SafeStop implements NodeService {
         }
     }
 
-    /// The other nodes tell their drivers once gossip reports the closed port.
-    private void dismissDrivers(NativeServer server) throws InterruptedException {
+    /// Blocks, before a node whose ranges have all switched closes its client ports. The other nodes have withdrawn it from their
+    /// drivers.
+    public void beforeLeaving() {
+        NativeServer server = clients.get();
+        try {
+            if (server != null
+                    && server.clients().stream().anyMatch(client -> client.driverName() != null)) {
+                dismissDrivers(server);
+                awaitClients(server);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private static void dismissDrivers(NativeServer server) throws InterruptedException {
         LOG.info("Waiting for clients to move to other nodes");
         server.stopAccepting();
         server.drain(DriverKind.PYTHON, false);
         server.drain(DriverKind.PYTHON, true);
         server.drain(DriverKind.JAVA, true);
-        if (!node.cluster().state().automation().stopPermits().contains(node.cluster().hostId())) {
-            return;
-        }
+    }
+
+    private void awaitClients(NativeServer server) throws InterruptedException {
         int idlePolls = 0;
         for (int polls = 0;
                 polls < CLIENT_POLLS_MAX && idlePolls < IDLE_POLLS && !server.clients().isEmpty();

@@ -63,6 +63,7 @@ public final class AdminService implements NodeControl {
     private final @Nullable Internode internode;
     private volatile Mode mode = Mode.JOINING;
     private volatile boolean isGossipPaused;
+    private volatile Runnable dismissal = () -> {};
     private @Nullable CompletionStage<Void> leaving; // the latest decommission; guarded by this
 
     /// @param workers the threads of the admin server
@@ -86,6 +87,11 @@ public final class AdminService implements NodeControl {
         this.wallMicros = wallMicros;
         startedMicros = wallMicros.getAsLong();
         this.workers = workers;
+    }
+
+    /// @param dismissDrivers blocks until drivers have moved to other nodes, at the end of a decommission
+    public void beforeLeaving(Runnable dismissDrivers) {
+        dismissal = dismissDrivers;
     }
 
     /// Marks the end of the node's start. Until then, commands that need a member of the cluster are refused.
@@ -327,6 +333,7 @@ public final class AdminService implements NodeControl {
 
     private void endRequests() {
         if (clients != null) {
+            dismissal.run();
             stopServingClients();
         }
     }
