@@ -144,6 +144,11 @@ public final class ReplicaSet {
         return isNatural(node) && pending.length == 0 && !isOutgoing(node);
     }
 
+    /// Whether reads go to the same nodes in both sets.
+    public boolean isReadLike(ReplicaSet other) {
+        return size() == other.size() && Stream.of(natural).allMatch(other::isNatural);
+    }
+
     private boolean isNatural(ReplicaNode node) {
         for (ReplicaNode each : natural) {
             if (each.equals(node)) {

@@ -62,6 +62,11 @@ public final class TableReplicas {
                 : this;
     }
 
+    /// The current replicas of all tokens. Each change of them gives another object.
+    public ReplicaLayout layout() {
+        return layout;
+    }
+
     /// How often the replicas of the table have changed in this process.
     public long placementChanges() {
         return placementChanges.get();
@@ -148,6 +153,19 @@ public final class TableReplicas {
             }
         }
         taker.segment(now.sets[0], Long.MAX_VALUE);
+    }
+
+    /// The last of the consecutive tokens that have the same replicas as this one.
+    public long lastTokenOfSegment(long token) {
+        ReplicaLayout now = layout;
+        int count = now.sets.length;
+        for (int i = now.placement.indexOf(token); i < count; i++) {
+            if (now.sets[i] != now.sets[(i + 1) % count]) {
+                long last = now.placement.range(i).right();
+                return last < token ? Long.MAX_VALUE : last; // the first range wraps around
+            }
+        }
+        return Long.MAX_VALUE;
     }
 
     /// Consecutive tokens with the same replicas.

@@ -94,6 +94,7 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
     private int outstanding;
     private boolean awaitsEachQuorum;
     private @Nullable ReadProfile profile;
+    private @Nullable ReadRoute route;
     private SpeculativeRetryTimer.@Nullable Watch watch;
 
     /// @param replicas that have all the ranges
@@ -128,6 +129,27 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
     ReadRound profiledBy(@Nullable ReadProfile into) {
         profile = into;
         return this;
+    }
+
+    /// Says that the request is the one that a route sends, if there is one. Before [#begin].
+    ReadRound routedBy(@Nullable ReadRoute along) {
+        route = along;
+        return this;
+    }
+
+    /// Whether its replicas still serve the reads of its ranges.
+    boolean hasCurrentReplicas() {
+        return ReadRoute.isCurrent(placement, replicas, request);
+    }
+
+    /// Discards the responses.
+    ///
+    /// @return the request of the reader
+    synchronized ReadRequest abandon() {
+        if (watch != null) {
+            watch.end();
+        }
+        return route == null ? request : route.planned();
     }
 
     /// Reads from all live replicas, and waits for a limited time for a quorum of each data centre. Before [#begin].
@@ -632,6 +654,7 @@ public final class ReadRound implements SpeculativeRetryTimer.Retryable {
         }
         assert responders.stream().distinct().count() == responses.size()
                 : "A replica counts twice";
-        return new Result(request, responses, responders);
+        Result result = new Result(request, responses, responders);
+        return route == null ? result : route.asPlanned(result);
     }
 }

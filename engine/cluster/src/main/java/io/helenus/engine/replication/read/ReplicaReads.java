@@ -1,5 +1,6 @@
 package io.helenus.engine.replication.read;
 
+import io.helenus.engine.cluster.placement.ReplicaLayout;
 import io.helenus.engine.cluster.placement.ReplicaSet;
 import io.helenus.engine.cluster.placement.SpeculativeRetryDelay;
 import io.helenus.engine.cluster.placement.TableReplicas;
@@ -40,6 +41,8 @@ final class ReplicaReads implements ReplicaIndexScan.Rounds {
     private final ResponseWaiter waiting;
     private final ReadCommand command;
     private final TableReplicas placement;
+    private final ReplicaLayout
+            plannedLayout; // the reader has chosen its replicas by this or a later one
     private final ConsistencyLevel level;
     private final GracePeriod grace;
     private final long retryNanos;
@@ -68,6 +71,7 @@ final class ReplicaReads implements ReplicaIndexScan.Rounds {
         this.command = command;
         this.level = level;
         placement = command.table().replicas();
+        plannedLayout = placement.layout();
         int kept = command.expiredSecondsKept();
         grace = new GracePeriod(calls.nowSeconds() - kept, command.table().graceSeconds() - kept);
         long timeoutNanos = calls.timeouts().read().toNanos();
@@ -168,7 +172,32 @@ final class ReplicaReads implements ReplicaIndexScan.Rounds {
         gaps = gaps == null ? null : gaps.within(Scope.ROWS);
     }
 
-    private ReadRound round(ReplicaSet replicas, ReadRequest request) {
+    private ReadRound round(ReplicaSet planned, ReadRequest request) {
+        ReadRoute route = hasLayoutChanged() ? ReadRoute.of(placement, request) : null;
+        return route == null
+                ? newRound(planned, request)
+                : newRound(route.replicas(), route.sent()).routedBy(route);
+    }
+
+    private boolean hasLayoutChanged() {
+        return !plannedLayout.equals(placement.layout());
+    }
+
+    /// Waits for a round, and repeats it if its ranges have switched meanwhile: the former replicas may have deleted the rows. They
+    /// do that only after this node has applied the switch, so a response that arrives before it is complete.
+    private ReadRound awaitCurrentReplicas(ReadRound first) {
+        ReadRound round = first;
+        waiting.await(round::isOver);
+        while (hasLayoutChanged() && !round.hasCurrentReplicas()) {
+            requireTime();
+            round = round(round.replicas(), round.abandon());
+            round.begin();
+            waiting.await(round::isOver);
+        }
+        return round;
+    }
+
+    private ReadRound newRound(ReplicaSet replicas, ReadRequest request) {
         long delay = retryNanos;
         if (wouldRetryOnStaleReplica(replicas)) {
             delay = Math.max(delay, SpeculativeRetryDelay.stalled(calls.timeoutNanos(request)));
@@ -212,8 +241,8 @@ final class ReplicaReads implements ReplicaIndexScan.Rounds {
         return rounds == 1 && haveAgreed;
     }
 
-    ReadRound.Result await(ReadRound round) {
-        waiting.await(round::isOver);
+    ReadRound.Result await(ReadRound begun) {
+        ReadRound round = awaitCurrentReplicas(begun);
         if (profile != null) {
             profile.countResponses();
         }
@@ -298,8 +327,7 @@ final class ReplicaReads implements ReplicaIndexScan.Rounds {
         requireTime();
         ReadRound round = round(replicas, request);
         round.begin();
-        waiting.await(round::isOver);
-        return round.result();
+        return awaitCurrentReplicas(round).result();
     }
 
     /// Drivers retry a read timeout once if enough replicas have responded, but without the data.
@@ -332,10 +360,7 @@ final class ReplicaReads implements ReplicaIndexScan.Rounds {
                 new ReadRequest(command.table().id(), positionsMax, bytes, grace, searched);
         ReadRound round = round(replicas, request);
         round.begin();
-        return () -> {
-            waiting.await(round::isOver);
-            return round.result();
-        };
+        return () -> awaitCurrentReplicas(round).result();
     }
 
     @Override

@@ -11,6 +11,7 @@
 /// | `AsyncRead` | a replicated read that no thread waits for |
 /// | `ReplicaReadMerger` | requests ranges in rounds, merges the responses and triggers read repair |
 /// | `ReadRound` | one request to the replicas of some ranges, with speculative retry |
+/// | `ReadRoute` | its replicas, if the ring has changed since the read began |
 /// | `ReferenceResponse` | its first response, whose hash lets other replicas omit theirs |
 /// | `ResponseDecoder` | separates its responses from their trailers |
 /// | `MirroredRead` | a copy of its request, which only measures and warms a slow replica |
@@ -49,6 +50,9 @@
 /// ([io.helenus.engine.cluster.placement.SlowReplicas]). A failed replica is replaced by the next. If responses to a read by
 /// partition key take longer than the table's `speculative_retry`, the coordinator sends the request to one more replica
 /// and uses the first responses to arrive.
+///
+/// A read may outlast a change of the ring, after which the former replicas delete their rows. So from such a change on, each round
+/// goes to the current replicas, and a round whose ranges have switched before its responses are used is repeated.
 ///
 /// # Hashes
 ///

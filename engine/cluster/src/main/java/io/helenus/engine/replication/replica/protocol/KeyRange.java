@@ -80,6 +80,11 @@ public final class KeyRange {
                 : new KeyRange(key, end, false, null, rowBytes);
     }
 
+    /// The part of an ascending range before a key.
+    public KeyRange before(byte[] key) {
+        return new KeyRange(start, key, false, search, rowBytes, fillsCache);
+    }
+
     /// The start, or the key of the row within which that is.
     public byte[] startOfRow() {
         return rowBytes == 0 ? start : Arrays.copyOf(start, rowBytes);

@@ -100,16 +100,12 @@ public record ReadRequest(
 
     /// The same request for another range.
     public ReadRequest of(KeyRange range) {
+        return of(List.of(range));
+    }
+
+    public ReadRequest of(List<KeyRange> others) {
         return new ReadRequest(
-                table,
-                rowsMax,
-                bytesMax,
-                grace,
-                List.of(range),
-                profiled,
-                unneeded,
-                selection,
-                gaps);
+                table, rowsMax, bytesMax, grace, others, profiled, unneeded, selection, gaps);
     }
 
     /// Whether an encoded request has [GracePeriod#OF_SYNC], as those of repair do.
