@@ -52,12 +52,14 @@ import org.slf4j.LoggerFactory;
 /// cluster keeps all its data. So does a keyspace without replicas, such as one with replication factor 0: its former
 /// replicas have the only copies.
 ///
-/// While the node loses ranges in steps, a *partial* cleanup follows each of them. It flushes nothing, leaves out the files that a
-/// later step would rewrite again, and lets the ranges stay stale. The complete cleanup follows the last step.
+/// While the node loses ranges in steps, a *partial* cleanup follows each of them, as soon as the writes to them have ended. It flushes
+/// nothing, leaves out the files that a later step would rewrite again, and lets the ranges stay stale. The complete cleanup follows
+/// the last step.
 final class AutomaticCleanup {
     private static final Logger LOG = LoggerFactory.getLogger(AutomaticCleanup.class);
 
-    /// Lets the reads of a lost range end, which would otherwise miss rows, and late writes to it arrive.
+    /// Lets late writes to a lost range arrive before the complete cleanup, and the reads end that do not notice a switch: those of
+    /// repairs, and of coordinators of the previous release.
     private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private static final long RETRY_NANOS = TimeUnit.MINUTES.toNanos(1);
@@ -74,6 +76,9 @@ final class AutomaticCleanup {
 
     /// What this node has lost in each change of its ranges within the quiet period, oldest first.
     private final Deque<Map<String, RangeSet>> recent = new ArrayDeque<>();
+
+    /// Likewise within the time that a write can take. A write that reads first, for a view or a counter, still needs these rows.
+    private final Deque<Map<String, RangeSet>> written = new ArrayDeque<>();
 
     /// The groups with stale ranges from a step that was not the last. Never iterated.
     private final Set<String> stepping = new HashSet<>();
@@ -133,7 +138,7 @@ final class AutomaticCleanup {
             foreign.values().removeIf(RangeSet::isEmpty);
         }
         recordLosses(foreign, state);
-        beginQuietPeriod(foreign);
+        beginQuietPeriod(foreign, state);
     }
 
     /// Whether a table of other data centres has no rows here, so that it needs no erasure.
@@ -172,7 +177,7 @@ final class AutomaticCleanup {
         }
         if (!lost.isEmpty() || TableOwnership.mayHaveGained(before, after, self)) {
             layout++;
-            beginQuietPeriod(lost);
+            beginQuietPeriod(lost, after);
         } else if (!stale.isEmpty() || !dropped.isEmpty()) {
             task.runAfter(QUIET_NANOS); // an operation that has held the cleanup up may have ended
         }
@@ -195,7 +200,7 @@ final class AutomaticCleanup {
                     && !stale.of(group.id()).isEmpty()
                     && before.excludes(table.id(), self)) {
                 dropped.add(group);
-                beginQuietPeriod(Map.of());
+                beginQuietPeriod(Map.of(), after);
             }
         }
     }
@@ -383,15 +388,24 @@ final class AutomaticCleanup {
         return new RangeSet(OwnedRanges.of(state, group, self));
     }
 
-    private synchronized void beginQuietPeriod(Map<String, RangeSet> lost) {
-        if (!stale.isEmpty() || !dropped.isEmpty()) {
-            recent.add(lost);
-            environment.timer().after(QUIET_NANOS, this::endQuietPeriod);
+    private synchronized void beginQuietPeriod(Map<String, RangeSet> lost, ClusterState state) {
+        if (stale.isEmpty() && dropped.isEmpty()) {
+            return;
         }
+        long writeNanos =
+                TopologyChangeDriver.longestWrite(state, environment.timeouts().atStart())
+                        .toNanos();
+        keepFor(Math.max(QUIET_NANOS, writeNanos), lost, recent);
+        keepFor(writeNanos, lost, written);
     }
 
-    private synchronized void endQuietPeriod() {
-        recent.removeFirst();
+    private void keepFor(long nanos, Map<String, RangeSet> lost, Deque<Map<String, RangeSet>> in) {
+        in.add(lost);
+        environment.timer().after(nanos, () -> release(lost, in));
+    }
+
+    private synchronized void release(Map<String, RangeSet> lost, Deque<Map<String, RangeSet>> in) {
+        in.remove(lost);
         task.runAfter(0);
     }
 
@@ -456,10 +470,10 @@ final class AutomaticCleanup {
                 : stale.of(id).isEmpty() && !state.operations().handovers().isEmpty();
     }
 
-    /// The stale ranges whose quiet period has ended.
+    /// The stale ranges that no request needs any more.
     private synchronized RangeSet due(String id) {
         RangeSet due = stale.of(id);
-        for (Map<String, RangeSet> lost : recent) {
+        for (Map<String, RangeSet> lost : stepping.contains(id) ? written : recent) {
             due = due.minus(lost.getOrDefault(id, RangeSet.EMPTY));
         }
         return due;

@@ -261,7 +261,7 @@ public final class TopologyChangeDriver {
     }
 
     /// A conditional write is decided first.
-    private static Duration longestWrite(ClusterState state, RequestTimeouts timeouts) {
+    static Duration longestWrite(ClusterState state, RequestTimeouts timeouts) {
         Duration longest = timeouts.conditional().plus(timeouts.write());
         for (KeyspaceSchema keyspace : state.schema().keyspaces().values()) {
             boolean hasCounters =

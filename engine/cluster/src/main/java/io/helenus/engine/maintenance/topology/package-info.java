@@ -173,8 +173,9 @@
 /// still being added. A rebuild waits for a replication change. While a node cleans up a range that it regains, it
 /// refuses bulk loads of that keyspace, and waits for any corrupt SSTable in the range to be healed or discarded.
 ///
-/// Cleanup removes a range 10 s after its loss, when its last reads have timed out. It drops whole SSTables first, and rewrites
-/// only those at the edges of the ranges.
+/// Cleanup removes the ranges of a step when the writes to them have ended, and those of an operation's only step after 10 s. A longer
+/// read follows its ranges to their new replicas ([io.helenus.engine.replication.read]). Cleanup drops whole SSTables first, and
+/// rewrites only those at the edges of the ranges.
 @NullMarked
 package io.helenus.engine.maintenance.topology;
 
