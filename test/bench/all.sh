@@ -62,6 +62,7 @@ repair-bootstrap    14  repair-bootstrap.sh PEER
 repair               8  repair.py
 repair-paced         5  repair.py --rows 1000000 --seconds 72 --throughput 4MiB/s
 pacing               4  pacing.py --rows 8000000 --seconds 30
+join-latency         4  join_latency.py --nice
 tables              15  tables.py
 floor                1  floor.sh
 start                1  ../../.ci/measure-start 3

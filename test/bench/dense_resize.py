@@ -3,7 +3,8 @@
     dense-resize.sh [--share PERCENT] [--volume MiB] [--grow-only] ...
 
 Each node has a volume of its own, filled as in density.py. One client overwrites and deletes those rows at
-ALL. Each node that stays also coordinates 200 QUORUM requests a second to a small table, whose latency is
+ALL, or with --append adds rows. "Without the join" is then the fullest volume at the start of the phase
+plus the bytes that have been added since, which leaves out the space that compaction needs. Each node that stays also coordinates 200 QUORUM requests a second to a small table, whose latency is
 measured as in pacing.py. The three new nodes join at once. After the cleanup, one old node and two new
 ones leave at once.
 
@@ -19,7 +20,7 @@ from contextlib import ExitStack
 from pathlib import Path
 
 from density import ALL, DELETED_SHARE, Generator, Load
-from nodes import Cql, harness, workspace
+from nodes import Cql, harness, has_joined, workspace
 from pacing import Period, p99_during, repeat
 from volumes import MIB, mount
 
@@ -33,7 +34,7 @@ STEP_SECONDS = 300
 class Resize:
     def __init__(self, stack: ExitStack, work: Path, options: argparse.Namespace) -> None:
         self.stack, self.work, self.options = stack, work, options
-        self.fullest = 0.0
+        self.fullest = self.excess = 0.0
         self.nodes = [self.spawn(number).ready() for number in range(3)]
         cql = Cql(options.address)
         cql.query("CREATE KEYSPACE bench WITH replication ="
@@ -57,12 +58,18 @@ class Resize:
     def used_shares(self) -> list[float]:
         return [1 - each.free / each.total for each in (shutil.disk_usage(node.data) for node in self.nodes)]
 
-    def overwrite_until(self, done: threading.Event) -> None:
-        self.fullest = 0.0
+    def write_until(self, done: threading.Event) -> None:
+        self.fullest = self.excess = 0.0
+        without_join = max(self.used_shares())
         while not done.is_set():
-            self.replies.append(self.generator.run("overwrite", 1, 0))
-            self.fullest = max(self.fullest, *self.used_shares())
-            done.wait(1 / OVERWRITES_PER_SECOND)
+            if self.options.append:
+                self.replies.append(self.generator.run("append", 1, 0, 0))
+                without_join += ROW_BYTES / MIB / self.options.volume
+            else:
+                self.replies.append(self.generator.run("overwrite", 1, 0))
+            used = max(self.used_shares())
+            self.fullest, self.excess = max(self.fullest, used), max(self.excess, used - without_join)
+            done.wait(1 / (self.options.append or OVERWRITES_PER_SECOND))
 
     def await_log(self, nodes: list[harness.Server], text: str) -> None:
         for node in nodes:
@@ -76,6 +83,8 @@ class Resize:
         self.await_log(joiners[:1], "streaming about")
         begin = time.monotonic()
         self.nodes += [node.ready(STEP_SECONDS) for node in joiners]
+        harness.wait_until("the join", lambda: all(has_joined(node.address) for node in joiners),
+                           STEP_SECONDS)
         harness.wait_until("cleanup", lambda: not any(self.work.glob("*/metadata/cleanup-pending")),
                            STEP_SECONDS)
         return begin, time.monotonic()
@@ -103,15 +112,17 @@ class Resize:
             staying = self.nodes[:2] + self.nodes[-1:]
             done = threading.Event()
             with ThreadPoolExecutor(1) as thread, ExitStack() as stack:
-                stack.callback(thread.submit(self.overwrite_until, done).result)
+                stack.callback(thread.submit(self.write_until, done).result)
                 stack.callback(done.set)
                 p99_during(label, [node.address for node in staying], SMALL_ROWS, work)
             print("  volumes used:", *(f"{each:.0%}" for each in self.used_shares()),
                   f"(at most {self.fullest:.1%})")
+            if self.options.append:
+                print(f"  at most {self.excess:.1%} of a volume fuller than without the join")
         scans = [self.generator.run("verify", node.address, 0) for node in self.nodes]
         errors = [each["error"] for each in self.replies if each["rejected"]]
         wrong = sum(each["lost"] + each["unexpected"] for each in scans)
-        print(f"{len(errors)} of {len(self.replies)} overwrites failed; {wrong} rows are wrong", *errors[:1])
+        print(f"{len(errors)} of {len(self.replies)} writes failed; {wrong} rows are wrong", *errors[:1])
         return not errors and not wrong
 
 
@@ -122,6 +133,7 @@ def main() -> None:
     add("--volume", type=int, default=1024, help="MiB")
     add("--file-system", choices=["tmpfs", "ext4", "xfs"], default="tmpfs")
     add("--churn", type=int, default=0, help="percent of the rows overwritten before the nodes leave")
+    add("--append", type=int, default=0, metavar="ROWS", help="a second, instead of the overwrites")
     add("--grow-only", action="store_true")
     add("--seconds", type=int, default=20, help="of each phase without streaming")
     add("--set", action="append", default=[], metavar="NAME=VALUE", help="a setting")

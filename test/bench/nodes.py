@@ -54,6 +54,11 @@ def admin(address: str, path: str, body: object = None) -> Any:
     return harness.admin(address, None, path, body, STEP_SECONDS)
 
 
+def has_joined(address: str) -> bool:
+    """A node serves clients from the first step of its join, and has joined after the last one."""
+    return bool(admin(address, "info")["bootstrap_state"] == "COMPLETED")
+
+
 class Cql:
     """Sends requests for a small fraction of a driver's CPU. An error response raises RuntimeError."""
 

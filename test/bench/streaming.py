@@ -36,7 +36,7 @@ from contextlib import ExitStack, suppress
 from pathlib import Path
 
 from density import ALL, Generator, Load, Result
-from nodes import PEER, STEP_SECONDS, Cql, admin, cpu_seconds, harness, workspace
+from nodes import PEER, STEP_SECONDS, Cql, admin, cpu_seconds, harness, has_joined, workspace
 from volumes import MIB, TableMeter
 
 SERVERS = "helenus", "baseline", "mixed", "cassandra"
@@ -68,8 +68,7 @@ class HelenusNode:
     def ready(self) -> None:
         """A node serves clients from the first step of its join."""
         self.server.ready(STEP_SECONDS)
-        harness.wait_until("the join", lambda: admin(self.address, "info")["bootstrap_state"] == "COMPLETED",
-                           STEP_SECONDS)
+        harness.wait_until("the join", lambda: has_joined(self.address), STEP_SECONDS)
 
     def command(self, name: str) -> None:
         if name == "cleanup":  # it is automatic

@@ -1,0 +1,87 @@
+#!/usr/bin/env python3
+"""Clients' latency before and during a join, at a third of the capacity of three nodes with three replicas.
+
+`helenus bench mixed` first finds that capacity in a closed loop, which also warms the nodes up. A second
+process then sends a third of it twice, and latency counts from each request's scheduled start. The new nodes
+start between those two runs. They have the lowest CPU priority with --nice, in place of machines of their own.
+
+Exits with 1 if a request fails, if the join ends before the measurement, or if p99 grows over fivefold."""
+
+import argparse
+import ipaddress
+import json
+import subprocess
+import sys
+from pathlib import Path
+from typing import Any
+
+from nodes import LAUNCHER, STEP_SECONDS, admin, harness, has_joined, helenus, workspace
+
+GROWTH_MAX = 5
+WARMUP_SECONDS = 15
+VALUE_BYTES = 200
+
+
+def results(file: Path) -> list[Any]:
+    text = file.read_text() if file.exists() else ""
+    return [json.loads(line) for line in text.splitlines(keepends=True) if line.endswith("\n")]
+
+
+def describe(label: str, result: Any) -> None:
+    latency = result["latency_ms"]
+    print(f"{label:8} {result['ops_per_s']:6} requests a second  p50 {latency['p50']:.2f} ms  "
+          f"p99 {latency['p99']:.2f} ms  {result['errors']} failed", flush=True)
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawTextHelpFormatter)
+    add = parser.add_argument
+    add("--rows", type=int, default=500_000, help="(default: %(default)s)")
+    add("--seconds", type=int, default=40, help="of each measurement (default: %(default)s)")
+    add("--joiners", type=int, default=1, help="(default: %(default)s)")
+    add("--nice", action="store_true")
+    add("--first-address", default="127.0.0.1")
+    options = parser.parse_args()
+    addresses = [str(ipaddress.ip_address(options.first_address) + i) for i in range(3 + options.joiners)]
+    # A joiner gets at least half of the rows, so this rate makes its join outlast the measurement.
+    kibibytes = options.rows * VALUE_BYTES // 2 // (options.seconds + WARMUP_SECONDS) >> 10
+    with workspace(small_jvms=False) as (work, stack):
+        def spawn(address: str, *prefix: str) -> harness.Server:
+            node = harness.Server(stack, work, address)
+            node.launcher = [*prefix, LAUNCHER]
+            return node.spawn("--seeds", addresses[0], f"--set=admin_address={address}",
+                              "--set=memory_total=1536MiB",
+                              f"--set=stream_throughput_outbound={kibibytes}KiB/s")
+
+        for address in addresses[:3]:
+            spawn(address).ready(STEP_SECONDS)
+        output = work / "results.jsonl"
+        common = ["--host", addresses[0], "--replication=3", f"--rows={options.rows}", f"--output={output}",
+                  f"--value-size={VALUE_BYTES}", f"--warmup={WARMUP_SECONDS}s"]
+        helenus("bench", "load", "mixed", "--duration=15s", *common)
+        capacity = results(output)[-1]
+        describe("capacity", capacity)
+        for address in addresses[:3]:
+            admin(address, "flush", {})
+        output.unlink()
+        paced = stack.enter_context(subprocess.Popen(
+            [LAUNCHER, "bench", "mixed", "mixed", f"--rate={capacity['ops_per_s'] // 3}",
+             f"--duration={options.seconds}s", *common], stdout=subprocess.DEVNULL))
+        stack.callback(paced.kill)
+        harness.wait_until("the first run", lambda: results(output) or paced.poll(), STEP_SECONDS)
+        describe("before", results(output)[0])
+        for address in addresses[3:]:
+            spawn(address, *(["nice", "-n19"] if options.nice else []))
+        paced.wait()
+        before, during = results(output)
+        describe("joining", during)
+        print("p99 of each second:", *(f"{each['p99_ms']:.0f}" for each in during["intervals"]))
+        if any(has_joined(address) for address in addresses[3:]):
+            sys.exit("The join ended before the measurement")
+    growth = during["latency_ms"]["p99"] / before["latency_ms"]["p99"]
+    print(f"p99 grows {growth:.1f} times (limit {GROWTH_MAX})")
+    sys.exit(0 if growth <= GROWTH_MAX and paced.returncode == 0 else 1)
+
+
+if __name__ == "__main__":
+    main()
