@@ -36,6 +36,11 @@ final class RowList {
     /// The holder's: whether the last node went to the front of its list, as in a time series in descending order.
     private boolean prepends;
 
+    // The holder's: the node that was linked last, if `path` still leads to it; otherwise 0.
+    private int linked;
+    private int linkedList;
+    private int linkedLevel;
+
     RowList(StripeMemory memory) {
         this.memory = memory;
         summaries = new ListSummaries(memory);
@@ -184,6 +189,9 @@ final class RowList {
         int node = memory.newWords(nodeWords(level));
         memory.initEntry(node, key, offset, length);
         link(list, node, level, timestamps);
+        linked = node;
+        linkedList = list;
+        linkedLevel = level;
         return node;
     }
 
@@ -229,8 +237,15 @@ final class RowList {
 
     private int locate(int list, byte[] key, int offset, int length) {
         int levels = memory.word(list);
+        int finger = list == linkedList ? linked : 0;
+        linked = 0;
         if (prepends && memory.comparePosition(first(list), key, offset, length) > 0) {
             Arrays.fill(path, 0, levels, list);
+            return 0;
+        }
+        // The elements of a row follow each other, so only its first entry needs a search.
+        if (finger != 0 && isNextAfter(finger, key, offset, length)) {
+            Arrays.fill(path, 0, linkedLevel + 1, finger);
             return 0;
         }
         int capacity = memory.word(list + CAPACITY);
@@ -262,8 +277,16 @@ final class RowList {
         return equal ? notBefore : 0;
     }
 
+    /// Whether a key lies strictly between a node and its successor.
+    private boolean isNextAfter(int node, byte[] key, int offset, int length) {
+        int after = next(node);
+        return memory.comparePosition(node, key, offset, length) < 0
+                && (after == 0 || memory.comparePosition(after, key, offset, length) > 0);
+    }
+
     /// Removes a node other than the first. Its memory is not reused.
     void unlink(int list, int node) {
+        linked = 0;
         int block = memory.word(node);
         byte[] key = memory.chunk(block);
         int offset = memory.bytesOffset(block);

@@ -126,7 +126,9 @@ final class StripeMemory {
         }
         CpuCache cpu = new CpuCache();
         for (int i = 0; i < chunks; i++) {
-            cpu.prefetch(arrays[i], starts[i], starts[i] + lengths[i]);
+            // A longer chunk holds one value, which the flush reads in sequence anyway.
+            cpu.prefetch(
+                    arrays[i], starts[i], starts[i] + Math.min(lengths[i], ChunkPool.CHUNK_BYTES));
         }
     }
 

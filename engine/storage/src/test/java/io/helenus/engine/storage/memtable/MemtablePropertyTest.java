@@ -96,12 +96,17 @@ class MemtablePropertyTest {
             long token = token(random, random.nextInt(kinds));
             byte[] key = new byte[random.nextInt(3)];
             random.nextBytes(key);
-            byte[] row = row(random.nextInt(rows));
-            long time = random.nextInt(1000);
-            write(memtable, token, key, row, time);
-            byte[] rowKey = rowKey(token, key, row);
-            expected.merge(rowKey, time, Math::max);
-            keys.add(rowKey);
+            // Ascending runs, like the elements of a row, which may pass over existing entries.
+            int number = random.nextInt(rows);
+            do {
+                byte[] row = row(number);
+                long time = random.nextInt(1000);
+                write(memtable, token, key, row, time);
+                byte[] rowKey = rowKey(token, key, row);
+                expected.merge(rowKey, time, Math::max);
+                keys.add(rowKey);
+                number += random.nextInt(4);
+            } while (random.nextBoolean());
         }
         checkLookUps(memtable, expected, keys);
         for (int i = 0; i < 40; i++) {
