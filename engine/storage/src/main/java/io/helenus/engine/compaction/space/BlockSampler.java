@@ -70,6 +70,9 @@ final class BlockSampler implements AutoCloseable {
     /// @param position from 0 to 1 in the file
     /// @param triesMerge whether to measure the mergeable share
     Sample measure(double position, boolean triesMerge) {
+        if (neighbours.isEmpty() && !mayPurge()) {
+            return Sample.LIVE;
+        }
         BlockExporter.BlockKeys block = index.blockAt(position);
         start = block.start();
         end = block.end();
