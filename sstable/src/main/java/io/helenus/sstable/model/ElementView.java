@@ -47,10 +47,30 @@ public final class ElementView {
         return flags == Cells.ELEMENT ? RowCursor.Kind.ELEMENT : RowCursor.Kind.COLUMN_DELETION;
     }
 
-    /// Whether an element is no tombstone and has no TTL, without decoding it.
-    public static boolean isAlwaysLive(byte[] value, int offset) {
-        int cellAt = offset + 1 + Cells.varintLength(value, offset + 1) + Long.BYTES;
-        return (value[cellAt] & (Cells.CELL_TOMBSTONE | Cells.CELL_EXPIRES)) == 0;
+    /// The timestamp of an element or a column header, without decoding the rest.
+    public static long timestamp(byte[] value, int offset) {
+        return ByteWriter.getLong(value, timestampAt(value, offset));
+    }
+
+    private static int timestampAt(byte[] value, int offset) {
+        return offset + 1 + Cells.varintLength(value, offset + 1);
+    }
+
+    /// Whether an element is neither a tombstone nor expired, without decoding its value.
+    public static boolean isLive(byte[] value, int offset, long nowSeconds) {
+        int at = timestampAt(value, offset) + Long.BYTES;
+        int flags = value[at++];
+        if ((flags & (Cells.CELL_TOMBSTONE | Cells.CELL_EXPIRES)) == 0) {
+            return true;
+        }
+        if ((flags & Cells.CELL_TOMBSTONE) != 0) {
+            return false;
+        }
+        if ((flags & Cells.CELL_TIMESTAMP) != 0) {
+            at += Cells.varintLength(value, at);
+        }
+        at += Cells.varintLength(value, at); // the TTL
+        return Cells.isAlive(ByteWriter.getInt(value, at), nowSeconds);
     }
 
     public boolean isColumnDeletion() {

@@ -529,7 +529,7 @@ public final class MergeCursor extends AbstractCursor {
         }
         carryDeletion();
         long deletedTo = afterTimestamp;
-        if (!reversed && kind != Kind.ROW) {
+        if (!reversed && kind != Kind.ROW && !isNewerThanRowAndColumn()) {
             deletedTo = Math.max(deletedTo, deletionOfRowAndColumn());
         }
         if (deletedTo != NO_DELETION) {
@@ -662,6 +662,12 @@ public final class MergeCursor extends AbstractCursor {
             }
             case ELEMENT, BOUNDARY, END -> {}
         }
+    }
+
+    /// An inserted collection is newer than its own column deletion, so its elements need no comparison of keys.
+    private boolean isNewerThanRowAndColumn() {
+        return ElementView.timestamp(current.valueArray, current.valueOffset)
+                > Math.max(rowDeletedTo, columnDeletedTo);
     }
 
     private long deletionOfRowAndColumn() {

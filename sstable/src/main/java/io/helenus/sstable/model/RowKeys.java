@@ -101,7 +101,13 @@ public final class RowKeys {
     public static boolean startsWith(
             byte[] key, int offset, int length, byte[] prefix, int prefixOffset, int prefixLength) {
         return length >= prefixLength
-                && compare(key, offset, prefixLength, prefix, prefixOffset, prefixLength) == 0;
+                && Arrays.equals(
+                        key,
+                        offset,
+                        offset + prefixLength,
+                        prefix,
+                        prefixOffset,
+                        prefixOffset + prefixLength);
     }
 
     /// The first row key after all those of a token, which must not be the highest.

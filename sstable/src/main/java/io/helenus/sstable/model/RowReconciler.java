@@ -200,9 +200,7 @@ public final class RowReconciler {
             return Remains.ALL;
         }
         if (array[offset] < 0) {
-            return leftElement.wrap(array, offset, length).timestamp() > deletedTo
-                    ? Remains.ALL
-                    : Remains.NONE;
+            return ElementView.timestamp(array, offset) > deletedTo ? Remains.ALL : Remains.NONE;
         }
         RowView row = left.wrap(array, offset, length);
         boolean liveness = row.hasLiveness() && row.timestamp() > deletedTo;

@@ -6,11 +6,10 @@ import io.helenus.sstable.model.RowView;
 /// Finds the newest timestamp in an entry. A deletion with that timestamp shadows all of it. Reusable; not thread-safe.
 final class NewestTimestamp {
     private final RowView row = new RowView();
-    private final ElementView element = new ElementView();
 
     long of(byte[] array, int offset, int length) {
         if (array[offset] < 0) {
-            return element.wrap(array, offset, length).timestamp();
+            return ElementView.timestamp(array, offset);
         }
         row.wrap(array, offset, length);
         long newest = Math.max(row.timestamp(), row.deletionTimestamp());

@@ -93,7 +93,8 @@ public final class TombstoneSkipCursor implements RowCursor {
                 ? DeadItems.isPlainRow(source, rules)
                 : kind == Kind.ELEMENT
                         && !isRowHidden
-                        && ElementView.isAlwaysLive(source.valueArray(), source.valueOffset())) {
+                        && ElementView.isLive(
+                                source.valueArray(), source.valueOffset(), rules.nowSeconds())) {
             endRun();
             followsLiveItem = true;
             return kind;
