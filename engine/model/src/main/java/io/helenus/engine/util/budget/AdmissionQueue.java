@@ -17,6 +17,9 @@ public final class AdmissionQueue {
     /// Requests that stay within their free allowance need no pool, so a budget without one admits several, too.
     private static final long CAPACITY_MIN = 4 << 20;
 
+    /// The most requests that one CQL connection can have in flight, so a single connection never fills the queue.
+    static final int WAITING_MAX = 32_768;
+
     /// A request that has no thread and no account yet. Any thread calls these methods, and none may block.
     public interface Applicant {
         /// Gives the request a thread. It must not close the admission within this call.
@@ -85,6 +88,11 @@ public final class AdmissionQueue {
     /// The number of requests that have failed with `Overloaded` here.
     public long rejected() {
         return rejected.sum();
+    }
+
+    /// Whether crowded flows have to reject new requests.
+    boolean isFull() {
+        return waiting.get() >= WAITING_MAX;
     }
 
     /// So many requests of a flow may run, whatever memory they need.

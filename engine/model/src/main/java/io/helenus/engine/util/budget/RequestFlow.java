@@ -26,6 +26,10 @@ final class RequestFlow {
 
     private static final long SWEEP_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
+    private static final String QUEUE_FULL =
+            "The request was not started, because %s costly requests already wait on this node: send fewer at a time, or retry later"
+                    .formatted(AdmissionQueue.WAITING_MAX);
+
     private record Waiter(Applicant applicant, long sinceNanos) {}
 
     private final AdmissionQueue queue;
@@ -49,6 +53,7 @@ final class RequestFlow {
     /// @return false if this flow has ended, and the request needs a new one
     boolean submit(Applicant applicant, boolean goesFirst) {
         Admission admission = null;
+        boolean isFull = false;
         boolean needsSweep = false;
         synchronized (this) {
             if (isRemoved) {
@@ -56,6 +61,8 @@ final class RequestFlow {
             }
             if (waiting.isEmpty() && hasCapacity()) {
                 admission = admit();
+            } else if (!goesFirst && queue.isFull() && isCrowded()) {
+                isFull = true;
             } else {
                 Waiter waiter = new Waiter(applicant, queue.nanoTime.getAsLong());
                 boolean _ = goesFirst ? waiting.offerFirst(waiter) : waiting.offerLast(waiter);
@@ -67,10 +74,17 @@ final class RequestFlow {
         }
         if (admission != null) {
             applicant.start(admission);
+        } else if (isFull) {
+            queue.rejected.increment();
+            applicant.reject(new CqlException(ErrorCode.OVERLOADED, QUEUE_FULL));
         } else if (needsSweep) {
             applicant.schedule(SWEEP_NANOS, this::sweep);
         }
         return true;
+    }
+
+    private boolean isCrowded() {
+        return running + waiting.size() > CROWD_FACTOR * queue.activeMax();
     }
 
     private boolean hasCapacity() {
@@ -153,7 +167,7 @@ final class RequestFlow {
         synchronized (this) {
             long now = queue.nanoTime.getAsLong();
             int requests = running + waiting.size();
-            boolean isCrowded = requests > CROWD_FACTOR * queue.activeMax();
+            boolean isCrowded = isCrowded();
             uncrowdedNanos = isCrowded ? uncrowdedNanos : now;
             CqlException overloaded =
                     now - uncrowdedNanos > BURST_NANOS ? overloaded(requests) : null;

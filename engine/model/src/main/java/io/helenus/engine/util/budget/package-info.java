@@ -43,6 +43,10 @@
 /// | more, for longer | fails with `Overloaded` |
 ///
 /// It fails only after that second, because clients that retry at once would otherwise keep the node busy with rejections.
+/// The exception is a full queue. The ports' limits count the bytes of messages, and a short one takes many times its size on
+/// the heap. So while 32,768 requests wait in all flows together, a flow above that eightfold limit rejects new ones at once.
+/// Other flows still queue theirs, for at most a second.
+///
 /// A request that has to wait for its client or for result memory gives up its [Admission], and returns to the head of the queue.
 /// The embedded API and the console run requests on threads that their callers limit, and need no admission.
 ///

@@ -171,6 +171,34 @@ class AdmissionQueueTest {
     }
 
     @Test
+    void aFullQueueRejectsTheNewRequestsOfFloodsAtOnce() {
+        List<Client> flood = send(ACTIVE_MAX + AdmissionQueue.WAITING_MAX, "a", "scan");
+        assertThat(flood).allMatch(each -> each.error == null);
+
+        assertThat(send(10, "a", "scan"))
+                .allMatch(each -> each.error != null && each.error.code() == ErrorCode.OVERLOADED);
+        assertThat(queue.waiting()).isEqualTo(AdmissionQueue.WAITING_MAX);
+        assertThat(queue.rejected()).isEqualTo(10);
+
+        flood.getFirst().finish(0);
+        assertThat(send(1, "a", "scan")).allMatch(each -> each.error == null);
+    }
+
+    @Test
+    void aFullQueueStillTakesAFewRequestsOfOthersAndThoseThatReturn() {
+        List<Client> flood = send(ACTIVE_MAX + AdmissionQueue.WAITING_MAX, "a", "scan");
+
+        List<Client> others = send(100, "b", "scan");
+        Client returning = new Client();
+        queue.submit("a", "scan", returning, true);
+        flood.getFirst().finish(0);
+
+        assertThat(others.subList(0, 33)).allMatch(each -> each.error == null);
+        assertThat(others.subList(33, 100)).allMatch(each -> each.error != null);
+        assertThat(returning.isRunning()).isTrue();
+    }
+
+    @Test
     void aFewLongRequestsAllStartAfterASecond() {
         List<Client> scans = send(32, "a", "scan");
 
