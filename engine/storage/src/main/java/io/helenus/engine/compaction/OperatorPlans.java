@@ -159,7 +159,8 @@ final class OperatorPlans {
                                 : !kept.isEmpty()
                                         && !covers(kept, file)
                                         && departing.isWorthRewriting(file, kept);
-                if (kept.isEmpty() || (freesSpace && isWorthwhile)) {
+                // A file that a snapshot holds would stay on the disk beside its copy.
+                if (kept.isEmpty() || (freesSpace && isWorthwhile && !file.isShared())) {
                     due.add(file);
                 }
             }

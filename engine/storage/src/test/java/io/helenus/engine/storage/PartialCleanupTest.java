@@ -3,9 +3,11 @@ package io.helenus.engine.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.helenus.engine.compaction.Compactions;
+import io.helenus.engine.storage.budget.DataVolume;
 import io.helenus.gossip.ring.RangeSet;
 import io.helenus.gossip.ring.TokenRange;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -95,6 +97,44 @@ class PartialCleanupTest extends CompactionManagerFixture {
 
         assertKeepsOwned(all);
         assertThat(bytesRewritten()).isPositive().isEqualTo(rewritten);
+    }
+
+    @Test
+    void aNearlyFullVolumeKeepsAWideFileUntilItSpansFewSteps() {
+        file(0, PARTITIONS, 10);
+        boundFiles();
+        var all = t.stored();
+        DataVolume volume = t.table().engine().budgets().volume();
+        long capacity = 1L << 30;
+        volume.describe(capacity, 0, capacity / 100 * 99);
+        assertThat(volume.isNearlyFull()).isTrue();
+        long before = bytes();
+
+        loseNextRange();
+        assertThat(bytesRewritten()).isZero();
+
+        while (t.departing.size() > 1) {
+            loseNextRange();
+        }
+        assertThat(bytes()).isLessThan(before);
+        assertKeepsOwned(all);
+    }
+
+    @Test
+    void aFileThatASnapshotHoldsIsNotCopiedUntilTheSnapshotIsCleared() throws IOException {
+        file(0, PARTITIONS, 10);
+        boundFiles();
+        var all = t.stored();
+        Path snapshot = t.table().snapshot("held", null);
+
+        loseNextRange();
+        assertThat(bytesRewritten()).isZero();
+
+        for (Path file : t.disk.list(snapshot)) {
+            t.disk.delete(file);
+        }
+        loseNextRange();
+        assertKeepsOwned(all);
     }
 
     @Test
