@@ -70,8 +70,8 @@ final class BaseTableFiles {
                                 ranges,
                                 incoming.files(),
                                 () -> transfer.isCancelled() || incoming.isOutdated())) {
-            // The locks also hold back the build of a new view, which would miss these files.
-            if (!rows.mergeAndLock() || !areViewsCovered(built)) {
+            // The gate also delays the build of a new view, which would miss these files.
+            if (!rows.mergeAndCloseGate() || !areViewsCovered(built)) {
                 return false;
             }
             transfer.requireCurrentPlan();

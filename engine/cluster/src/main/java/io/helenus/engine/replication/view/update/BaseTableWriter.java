@@ -63,6 +63,10 @@ public final class BaseTableWriter implements ViewMaintenance {
     private final PartitionLocks queues;
     private final GroupCommit<Queued> groups;
     private final PartitionLocks memory;
+
+    /// One lock for each table, which [IncomingBaseRows] holds while its gate is closed. A waiter holds no partition lock.
+    private final PartitionLocks gates;
+
     private final Executor executor;
     private final WallClock wallMicros;
     private final StripedPool<ReadContext> idle = new StripedPool<>();
@@ -78,6 +82,7 @@ public final class BaseTableWriter implements ViewMaintenance {
         queues = environment.newLocks(RequestTimeouts::write);
         groups = new GroupCommit<>(queues, storage::recordBytesMax, this::writeGroup);
         memory = environment.newLocks(RequestTimeouts::write);
+        gates = environment.newLocks(RequestTimeouts::write);
     }
 
     public void passTo(ViewUpdateSender replicas, Batchlog batchlog, BatchIds ids) {
@@ -93,6 +98,11 @@ public final class BaseTableWriter implements ViewMaintenance {
         }
         boolean isOver = true;
         try {
+            TableStore gated = gatedTable(batch);
+            if (gated != null) {
+                enqueueAfterGate(gated, new Queued(batch.copy(), durability, later));
+                return WriteOutcome.LATER;
+            }
             WriteOutcome outcome =
                     write(batch, durability, ReadMode.CACHED, new InTurn(turn, later));
             isOver = outcome == WriteOutcome.APPLIED;
@@ -176,11 +186,28 @@ public final class BaseTableWriter implements ViewMaintenance {
             TableStore table, UUID follower, byte[] from, long schemaEpoch) {
         CompletableFuture<AttachedViews.Existing> done = new CompletableFuture<>();
         Supplier<AttachedViews.Existing> rows = () -> existing(table, follower, from, schemaEpoch);
-        // Holding any partition lock excludes a truncation.
-        queues.enter(
-                turn -> buildPart(table, rows, turn, done),
-                RowKeys.token(Arrays.copyOf(from, RowKeys.TOKEN_BYTES), 0));
+        long token = RowKeys.token(Arrays.copyOf(from, RowKeys.TOKEN_BYTES), 0);
+        lockForBuild(table, token, turn -> buildPart(table, rows, turn, done));
         return done;
+    }
+
+    /// Holding any partition lock excludes a truncation.
+    private void lockForBuild(TableStore table, long token, PartitionLocks.Task build) {
+        queues.enter(
+                turn -> {
+                    if (recording.stream().noneMatch(each -> each.delaysBuildOf(table))) {
+                        build.run(turn);
+                        return;
+                    }
+                    turn.end();
+                    enterGate(
+                            table,
+                            gate -> {
+                                gate.end();
+                                lockForBuild(table, token, build);
+                            });
+                },
+                token);
     }
 
     private void buildPart(
@@ -240,6 +267,38 @@ public final class BaseTableWriter implements ViewMaintenance {
 
     void stopRecording(IncomingBaseRows rows) {
         recording.remove(rows);
+    }
+
+    /// Queues for a table's gate, without a timeout.
+    void enterGate(TableStore table, PartitionLocks.Task task) {
+        gates.enter(task, gateKey(table));
+    }
+
+    private static long gateKey(TableStore table) {
+        return table.name().id().getLeastSignificantBits();
+    }
+
+    /// The table for whose gate a write has to wait; null if there is none. The caller holds the write's partition locks.
+    private @Nullable TableStore gatedTable(WriteBatch batch) {
+        if (!recording.isEmpty()) {
+            for (IncomingBaseRows each : recording) {
+                if (each.delays(batch)) {
+                    return each.table();
+                }
+            }
+        }
+        return null;
+    }
+
+    private void enqueueAfterGate(TableStore table, Queued write) {
+        gates.enter(
+                gate -> {
+                    gate.end();
+                    groups.enqueue(write);
+                },
+                write::isExpired,
+                write::failed,
+                gateKey(table));
     }
 
     PartitionLocks locks() {
@@ -302,6 +361,12 @@ public final class BaseTableWriter implements ViewMaintenance {
 
     private void writeGroup(GroupCommit<Queued>.Group group) {
         List<Queued> members = group.members();
+        TableStore gated = gatedTable(group.batch());
+        if (gated != null) {
+            group.turn().end();
+            members.forEach(write -> enqueueAfterGate(gated, write));
+            return;
+        }
         WriteCallback end =
                 new InTurn(
                         group.turn(),

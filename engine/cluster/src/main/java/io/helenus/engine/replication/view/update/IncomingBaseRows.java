@@ -30,23 +30,25 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// Prepares a base table for SSTables of another replica, whose view updates that replica has computed.
 ///
 /// This node has computed the updates of its own writes without the rows in those files. Wherever it has a row or a deletion,
 /// the files' content therefore takes the write path first, which moves or deletes the view rows. All other rows cause no
-/// work. Writes that arrive meanwhile are recorded and treated alike, the last few under all partition locks, which are then held
-/// until the files are in the table. Blocks; one thread, except for [#noteWrite].
+/// work. Writes that arrive meanwhile are recorded and treated alike, the last few behind a *gate*. Until the files are in the
+/// table, the gate delays the writes to their token ranges and the builds of the table's views, and no other write. Blocks; one thread,
+/// except for [#noteWrite] and the `delays` methods.
 public final class IncomingBaseRows implements AutoCloseable {
     private static final int BATCH_BYTES = 64 << 10;
     private static final int BATCH_MUTATIONS = 256;
 
-    /// The heap for the spans of one page of local rows, of the recorded writes, and of those that are left for the locks.
+    /// The heap for the spans of one page of local rows, of the recorded writes, and of those that are merged behind the gate.
     private static final long PAGE_BYTES = 256 << 10;
 
     private static final long RECORDED_BYTES_MAX = 8 << 20;
-    private static final long LOCKED_BYTES_MAX = 32 << 10;
+    private static final long GATED_BYTES_MAX = 32 << 10;
 
     private static final int ROUNDS_MAX = 16;
 
@@ -58,7 +60,7 @@ public final class IncomingBaseRows implements AutoCloseable {
     private final long incarnation;
     private final int mutationBytesMax;
     private volatile WriteBatch batch = new WriteBatch();
-    private @Nullable Turn allLocks;
+    private volatile @Nullable Turn gate; // null while it is open
     private RowSpans recorded = new RowSpans(); // guarded by this
 
     IncomingBaseRows(
@@ -83,13 +85,39 @@ public final class IncomingBaseRows implements AutoCloseable {
         }
         MutationReader mutation = new MutationReader();
         for (int i = 0; i < writes.count(); i++) {
-            if (writes.table(i) == table
-                    && ranges.contains(
-                            mutation.wrap(writes.array(i), writes.offset(i), writes.length(i))
-                                    .token())) {
+            if (isInRanges(writes, i, mutation)) {
                 record(mutation);
             }
         }
+    }
+
+    /// Whether a write has to wait for the gate. Called under its partition locks.
+    boolean delays(WriteBatch writes) {
+        if (gate == null) {
+            return false;
+        }
+        MutationReader mutation = new MutationReader();
+        return IntStream.range(0, writes.count()).anyMatch(i -> isInRanges(writes, i, mutation));
+    }
+
+    /// Whether a view build, which would miss the files, has to wait for the gate.
+    boolean delaysBuildOf(TableStore base) {
+        return gate != null && base == table;
+    }
+
+    TableStore table() {
+        return table;
+    }
+
+    /// @param mutation is at that write's first operation if the result is true
+    private boolean isInRanges(WriteBatch writes, int index, MutationReader mutation) {
+        return writes.table(index) == table
+                && ranges.contains(
+                        mutation.wrap(
+                                        writes.array(index),
+                                        writes.offset(index),
+                                        writes.length(index))
+                                .token());
     }
 
     private synchronized void record(MutationReader mutation) {
@@ -104,24 +132,27 @@ public final class IncomingBaseRows implements AutoCloseable {
         return taken;
     }
 
-    /// Afterwards the files may enter the table, and no base table is written until [#close].
+    /// Afterwards the files may enter the table, and the gate stays closed until [#close].
     ///
     /// @return false if writes arrive faster than they are merged, or an SSTable is corrupt
-    public boolean mergeAndLock() throws IOException {
-        lock(writer.locks()::enterAll).end(); // awaits the writes that began before the recording
+    public boolean mergeAndCloseGate() throws IOException {
+        lock(task -> writer.enterGate(table, task)).end(); // a cancelled fetch may be adding files
+        awaitRunningWrites(); // they may have begun before the recording
         try {
             if (!mergeStoredRows()) {
                 return false;
             }
             for (int round = 1; round <= ROUNDS_MAX; round++) {
-                allLocks = lock(writer.locks()::enterAll);
+                gate = lock(task -> writer.enterGate(table, task));
+                awaitRunningWrites();
                 RowSpans spans = takeRecorded();
-                // A deleted range may be long, so only a steady flow of them gets the locks.
-                if (spans.bytes() <= LOCKED_BYTES_MAX
+                // A deleted range may be long, so only a steady flow of them is merged behind the
+                // gate.
+                if (spans.bytes() <= GATED_BYTES_MAX
                         && (!spans.hasRanges() || round > ROUNDS_MAX / 2)) {
                     return merge(spans);
                 }
-                unlock();
+                openGate();
                 if (!merge(spans)) {
                     return false;
                 }
@@ -216,10 +247,7 @@ public final class IncomingBaseRows implements AutoCloseable {
         if (full.count() == 0) {
             return;
         }
-        Turn own =
-                allLocks == null
-                        ? lock(task -> writer.locks().enter(task, GroupCommit.tokens(full)))
-                        : null;
+        Turn locks = lock(task -> writer.locks().enter(task, GroupCommit.tokens(full)));
         try {
             if (isObsolete.getAsBoolean()) { // the locks exclude a truncation
                 throw new CancellationException(
@@ -227,11 +255,13 @@ public final class IncomingBaseRows implements AutoCloseable {
             }
             var _ = BlockingWaiter.resultOf(writer.writeDurably(full));
         } finally {
-            if (own != null) {
-                own.end();
-            }
+            locks.end();
         }
         batch = new WriteBatch();
+    }
+
+    private void awaitRunningWrites() {
+        lock(writer.locks()::enterAll).end();
     }
 
     private static Turn lock(Consumer<PartitionLocks.Task> request) {
@@ -240,16 +270,17 @@ public final class IncomingBaseRows implements AutoCloseable {
         return Objects.requireNonNull(BlockingWaiter.resultOf(granted));
     }
 
-    private void unlock() {
-        if (allLocks != null) {
-            allLocks.end();
-            allLocks = null;
+    private void openGate() {
+        Turn closed = gate;
+        if (closed != null) {
+            gate = null;
+            closed.end();
         }
     }
 
     @Override
     public void close() {
         writer.stopRecording(this);
-        unlock();
+        openGate();
     }
 }

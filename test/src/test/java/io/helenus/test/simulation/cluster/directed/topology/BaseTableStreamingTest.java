@@ -110,6 +110,42 @@ final class BaseTableStreamingTest {
         assertEqualsBase("by_g", "by_c");
     }
 
+    @Test
+    void whileFilesEnterTheTableOnlyTheWritesToTheirRangesWait(Script script) {
+        start(
+                script,
+                BASE,
+                BY_G,
+                BY_C,
+                BASE.replace("base", "other"),
+                BY_G.replace("base", "other").replace("by_g", "other_by_g"));
+        CompletableFuture<Void> adding = new CompletableFuture<>();
+        CompletableFuture<Void> resumed = new CompletableFuture<>();
+        SimulatedNode joining = script.topology.beginBootstrap();
+        joining.disk.setObserver(_ -> {
+            if (isAddingBaseFiles() && adding.complete(null)) {
+                resumed.join();
+            }
+        });
+        script.await("the files enter the table", 60, adding::isDone);
+
+        for (int k = 0; k < KEYS; k++) {
+            script.execute(ALL, INSERT.replace("base", "other"), k, 0, k);
+        }
+        writeConflicts(joining);
+        resumed.complete(null);
+        script.topology.awaitMovement();
+
+        assertThat(script.execute(ALL, "SELECT k FROM by_g WHERE g = -1")).isNotEmpty();
+        assertEqualsBase("by_g", "by_c");
+    }
+
+    private static boolean isAddingBaseFiles() {
+        return StackWalker.getInstance()
+                .walk(frames ->
+                        frames.anyMatch(frame -> frame.getClassName().endsWith(".BaseTableFiles")));
+    }
+
     private void writeConflicts(SimulatedNode pending) {
         try (var _ =
                 script.faults.drop(frame ->
@@ -117,11 +153,9 @@ final class BaseTableStreamingTest {
                                 && !frame.to().equals(pending.host)
                                 && !frame.from().equals(pending.host))) {
             for (int k = 0; k < KEYS; k++) {
-                if (script.topology.replicas(k).contains(script.node(0))) {
-                    var _ =
-                            script.send(
-                                    script.node(1), ONE, CONFLICTS.get(k % CONFLICTS.size()), k);
-                }
+                boolean isOnFirst = script.topology.replicas(k).contains(script.node(0));
+                SimulatedNode coordinator = script.node(isOnFirst ? 1 : 0); // no replica
+                var _ = script.send(coordinator, ONE, CONFLICTS.get(k % CONFLICTS.size()), k);
             }
             script.sleep(100 * MILLI);
         }
@@ -191,5 +225,16 @@ final class BaseTableStreamingTest {
                 "rows of by_",
                 getClass(),
                 "writesThatOnlyThePendingReplicaHasMeetTheStreamedRows");
+        Directed.assertExposes(
+                KnownBug.of(
+                        "writes pass the gate while streamed files enter the table",
+                        0,
+                        "",
+                        "replication/view/update/BaseTableWriter.java",
+                        "if (each.delays(batch)) {",
+                        "if (batch.count() < 0) {"),
+                "rows of by_",
+                getClass(),
+                "whileFilesEnterTheTableOnlyTheWritesToTheirRangesWait");
     }
 }
