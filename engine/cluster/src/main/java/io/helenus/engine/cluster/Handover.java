@@ -42,6 +42,11 @@ public record Handover(RangeSet switched, List<Step> steps, boolean isPaused) {
         return steps.stream().filter(step -> !step.hasSwitched()).count() > 1;
     }
 
+    /// Whether no token is left to switch after a step.
+    public boolean isLast(Step step) {
+        return switched.plus(step.ranges()).equals(RangeSet.ALL);
+    }
+
     /// The tokens that have not switched, and that no step has.
     public RangeSet remaining() {
         return switched.plus(pending()).complement();

@@ -75,14 +75,10 @@ final class HandoverEdit {
     private void switchReads(UUID hostId) {
         Handover handover = require(hostId);
         Step step = handover.current();
-        if (step == null || handover.isSettling() || isLast(handover, step)) {
+        if (step == null || handover.isSettling() || handover.isLast(step)) {
             throw refusal(hostId, "has no step to switch");
         }
         handovers.put(key(hostId), handover.withSwitched(step));
-    }
-
-    static boolean isLast(Handover handover, Step step) {
-        return handover.switched().plus(step.ranges()).equals(RangeSet.ALL);
     }
 
     private void end(UUID hostId) {
@@ -169,7 +165,7 @@ final class HandoverEdit {
         }
         if (hasSwitched(node)) {
             Step step = handover.current();
-            if (step == null || handover.isSettling() || !isLast(handover, step)) {
+            if (step == null || handover.isSettling() || !handover.isLast(step)) {
                 throw refusal(node.hostId(), "has token ranges left to hand over");
             }
             return handover.withSwitched(step);

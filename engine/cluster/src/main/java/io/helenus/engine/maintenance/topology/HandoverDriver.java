@@ -14,6 +14,7 @@ import io.helenus.engine.cluster.OperationKind;
 import io.helenus.engine.cluster.StreamedLayout;
 import io.helenus.engine.cluster.agreement.Outcome;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
+import io.helenus.engine.maintenance.topology.RangeMovements.Result;
 import io.helenus.gossip.ring.Member;
 import io.helenus.gossip.ring.RangeSet;
 import java.io.IOException;
@@ -41,7 +42,8 @@ final class HandoverDriver {
     private final ClusterMetadata cluster;
     private final TopologyChangeDriver barriers;
     private final StepPolicy policy;
-    private final BiFunction<ClusterState, ClusterNode, CompletionStage<Void>> streaming;
+    private final BiFunction<ClusterState, ClusterNode, CompletionStage<Result>> streaming;
+    private final WaitLog waits;
     private @Nullable ToDoubleFunction<Member> loads;
 
     /// How long the whole operation streams at the rate of the latest step; 0 before the first.
@@ -52,16 +54,20 @@ final class HandoverDriver {
 
     private long readyAtNanos;
 
-    /// @param streaming completes when the receivers have the ranges of a state, or these have changed
+    /// The step that this driver has opened, until it begins to stream.
+    private @Nullable Step unstarted;
+
+    /// @param streaming see [RangeMovements#move]
     HandoverDriver(
             ClusterMetadata cluster,
             TopologyChangeDriver barriers,
             StepPolicy policy,
-            BiFunction<ClusterState, ClusterNode, CompletionStage<Void>> streaming) {
+            BiFunction<ClusterState, ClusterNode, CompletionStage<Result>> streaming) {
         this.cluster = cluster;
         this.barriers = barriers;
         this.policy = policy;
         this.streaming = streaming;
+        waits = barriers.newWaitLog();
     }
 
     /// Does the next piece of work for the operation of a node, which must be streaming and go first in that state.
@@ -76,8 +82,7 @@ final class HandoverDriver {
         }
         if (handover == null) {
             barriers.drainWrites(state);
-            var _ = await(streaming.apply(state, subject));
-            return true;
+            return await(streaming.apply(state, subject)) == Result.STREAMED;
         }
         Step step = handover.current();
         if (step != null && !handover.isPaused()) {
@@ -86,10 +91,13 @@ final class HandoverDriver {
         if (handover.isSettling()) {
             endFirstStep(state, subject);
         } else {
-            open(state, subject);
+            open(state, subject, new HandoverPlan(state, subject));
         }
         return false;
     }
+
+    /// One attempt to stream a step.
+    private record Round(Result result, long nanos, boolean isFirst) {}
 
     /// A node whose operation has to yield, and still has pending replicas for a step; null if there is none.
     private static @Nullable ClusterNode overtaken(ClusterState state, ClusterNode subject) {
@@ -115,10 +123,16 @@ final class HandoverDriver {
         HandoverPlan plan = new HandoverPlan(state, subject);
         StreamedLayout layout = StreamedLayout.of(state);
         long startNanos = barriers.nanoTime();
-        CompletableFuture<Long> streamed =
+        // A repeated round finds rows that have arrived already, so it would overstate the rate.
+        boolean isFirst = step.equals(unstarted);
+        if (isFirst) {
+            unstarted = null;
+        }
+        CompletableFuture<Round> streamed =
                 streaming
                         .apply(state, subject)
-                        .thenApply(_ -> barriers.nanoTime() - startNanos)
+                        .thenApply(result ->
+                                new Round(result, barriers.nanoTime() - startNanos, isFirst))
                         .toCompletableFuture();
         if (handover.isSettling()) {
             endFirstStep(state, subject);
@@ -135,15 +149,15 @@ final class HandoverDriver {
                 if (streamed.isDone()) {
                     measure(await(streamed), share);
                 }
-                open(now, subject);
+                open(now, subject, plan);
             }
         }
-        long nanos = await(streamed);
-        if (!layout.isStillOf(cluster.state())) {
+        Round round = await(streamed);
+        if (round.result() != Result.STREAMED || !layout.isStillOf(cluster.state())) {
             return false;
         }
-        measure(nanos, share);
-        if (handover.switched().plus(step.ranges()).equals(RangeSet.ALL)) {
+        measure(round, share);
+        if (handover.isLast(step)) {
             Handover now = cluster.state().handoverOf(subject);
             return now != null && !now.isSettling();
         }
@@ -151,9 +165,9 @@ final class HandoverDriver {
         return false;
     }
 
-    private void measure(long nanos, double share) {
-        if (share > 0) {
-            measuredSeconds = nanos / NANOS_PER_SECOND / share;
+    private void measure(Round round, double share) {
+        if (share > 0 && round.result() == Result.STREAMED && round.isFirst()) {
+            measuredSeconds = round.nanos() / NANOS_PER_SECOND / share;
         }
     }
 
@@ -161,12 +175,12 @@ final class HandoverDriver {
         return measuredSeconds > 0 ? measuredSeconds : policy.estimatedSeconds(plan);
     }
 
-    private void open(ClusterState state, ClusterNode subject) throws IOException {
+    private void open(ClusterState state, ClusterNode subject, HandoverPlan plan)
+            throws IOException {
         Handover handover = Objects.requireNonNull(state.handoverOf(subject));
         if (handover.remaining().isEmpty() || handover.hasNextStep()) {
             return; // another driver was faster
         }
-        HandoverPlan plan = new HandoverPlan(state, subject);
         RangeSet ranges =
                 StepSelection.next(
                         plan,
@@ -178,7 +192,8 @@ final class HandoverDriver {
                         new OpenStep(subject.hostId(), ranges),
                         now -> now.streamsAs(state) && handover.equals(now.handoverOf(subject)));
         if (opened != null) {
-            announce(opened, Objects.requireNonNull(opened.handoverOf(subject)).steps().getLast());
+            unstarted = Objects.requireNonNull(opened.handoverOf(subject)).steps().getLast();
+            announce(opened, unstarted);
         }
     }
 
@@ -210,7 +225,12 @@ final class HandoverDriver {
             ClusterState state, ClusterNode subject, StreamedLayout layout, double handedOver)
             throws IOException {
         for (UUID receiver : TopologyOperator.receivers(state, subject)) {
-            if (!barriers.isUp(Objects.requireNonNull(state.node(receiver)))) {
+            ClusterNode node = Objects.requireNonNull(state.node(receiver));
+            if (!barriers.isUp(node)) {
+                waits.waiting(
+                        "The %s of node %s cannot switch its next token ranges: their new replica %s is down. Start or remove that node"
+                                .formatted(OperationKind.of(state, subject), subject, node),
+                        state);
                 barriers.sleepUntil(barriers.nanoTime() + RETRY_NANOS);
                 return;
             }
@@ -255,11 +275,10 @@ final class HandoverDriver {
             }
             case Outcome.Unchanged(ClusterState latest) -> barriers.awaitApplied(latest);
             case Outcome.Refused _, Outcome.Unavailable _, Outcome.Unknown _ -> {
-                String error = outcome.told("The handover of token ranges cannot proceed");
-                if (outcome instanceof Outcome.Refused || cluster.halted() != null) {
-                    throw new IOException(error);
+                if (!barriers.shouldRetry(outcome)) {
+                    throw new IOException(
+                            outcome.told("The handover of token ranges cannot proceed"));
                 }
-                LOG.warn("{}; retrying", error);
                 barriers.sleepUntil(barriers.nanoTime() + RETRY_NANOS);
             }
         }

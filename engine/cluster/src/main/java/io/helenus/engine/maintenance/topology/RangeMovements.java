@@ -20,10 +20,12 @@ import io.helenus.gossip.Endpoint;
 import io.helenus.gossip.ring.Member;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,6 +52,14 @@ public final class RangeMovements {
     @FunctionalInterface
     public interface Preparation {
         void prepare(ClusterState state, ReplicationGroup group) throws IOException;
+    }
+
+    /// How a round of streaming has ended.
+    public enum Result {
+        /// Every receiver has its ranges durably.
+        STREAMED,
+        /// The ranges, sources or receivers changed first, so a receiver may lack rows.
+        LAYOUT_CHANGED
     }
 
     /// What this node streams for the operation of one node.
@@ -205,9 +215,8 @@ public final class RangeMovements {
     /// Has every node fetch what it needs before a node that joins or leaves has come or gone. All of them follow the
     /// state already, and no write is under way that does not.
     ///
-    /// @return complete when they have it, or when the cluster has changed so that it is about other ranges. Fails if
-    ///     streaming for a leaving node is blocked. A bootstrap keeps trying instead: writes to its ranges need it up.
-    public CompletionStage<Void> move(ClusterState state, ClusterNode subject) {
+    /// @return fails if streaming for a leaving node is blocked. A bootstrap keeps trying instead: writes to its ranges need it up.
+    public CompletionStage<Result> move(ClusterState state, ClusterNode subject) {
         SortedMap<UUID, Member> gaining = new StreamPlan(state, subject).gaining();
         LOG.atLevel(state.isPartlyHandedOver(subject) ? Level.DEBUG : Level.INFO)
                 .log(
@@ -215,7 +224,10 @@ public final class RangeMovements {
                         subject,
                         subject.state(),
                         gaining.isEmpty() ? "no nodes" : gaining.values());
-        return StreamPoll.pollAll(gaining.values(), member -> new Poll(state, subject, member));
+        AtomicReference<Result> result = new AtomicReference<>(Result.STREAMED);
+        return StreamPoll.pollAll(
+                        gaining.values(), member -> new Poll(state, subject, member, result))
+                .thenApply(_ -> Objects.requireNonNull(result.get()));
     }
 
     /// Streams a group whose replication has changed, and blocks until its new replicas have it durably.
@@ -237,9 +249,15 @@ public final class RangeMovements {
     private final class Poll extends StreamPoll {
         private final ClusterState state;
         private final ClusterNode subject;
+        private final AtomicReference<Result> result; // shared by the polls of one round
 
-        Poll(ClusterState state, ClusterNode subject, Member member) {
+        Poll(
+                ClusterState state,
+                ClusterNode subject,
+                Member member,
+                AtomicReference<Result> result) {
             super(member, timer);
+            this.result = result;
             this.state = state;
             this.subject = subject;
         }
@@ -247,6 +265,7 @@ public final class RangeMovements {
         @Override
         void poll() {
             if (!cluster.state().streamsAs(state)) {
+                result.set(Result.LAYOUT_CHANGED);
                 boolean _ = end.complete(null);
             } else if (member.hostId().equals(cluster.hostId())) {
                 hear(fetch(subject.hostId(), state.epoch(), member.endpoint()));

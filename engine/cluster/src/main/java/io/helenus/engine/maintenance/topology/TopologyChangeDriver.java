@@ -80,7 +80,7 @@ public final class TopologyChangeDriver {
     public Outcome take(StagedChange change, Mover mover, long patienceNanos) throws IOException {
         ClusterState state = cluster.state();
         long deadline = nanoTime.getAsLong() + patienceNanos;
-        WaitLog waits = new WaitLog(LOG, nanoTime, isUp);
+        WaitLog waits = newWaitLog();
         while (true) {
             StagedChange.Step step;
             try {
@@ -105,10 +105,9 @@ public final class TopologyChangeDriver {
                             return outcome;
                         }
                         case Outcome.Unavailable _, Outcome.Unknown _ -> {
-                            if (nanoTime.getAsLong() - deadline >= 0 || cluster.halted() != null) {
+                            if (nanoTime.getAsLong() - deadline >= 0 || !shouldRetry(outcome)) {
                                 return outcome;
                             }
-                            LOG.warn("{}; retrying", outcome.told("No metadata majority"));
                             state = cluster.state();
                         }
                     }
@@ -134,6 +133,21 @@ public final class TopologyChangeDriver {
                 deadline = nanoTime.getAsLong() + patienceNanos;
             }
         }
+    }
+
+    /// Whether a proposal has failed for lack of a majority, which may return. Logs a warning if so.
+    boolean shouldRetry(Outcome outcome) {
+        boolean lacksMajority =
+                outcome instanceof Outcome.Unavailable || outcome instanceof Outcome.Unknown;
+        if (!lacksMajority || cluster.halted() != null) {
+            return false;
+        }
+        LOG.warn("{}; retrying", outcome.told("No metadata majority"));
+        return true;
+    }
+
+    WaitLog newWaitLog() {
+        return new WaitLog(LOG, nanoTime, isUp);
     }
 
     /// Blocks until all live nodes go by a state, and no write is under way that does not.

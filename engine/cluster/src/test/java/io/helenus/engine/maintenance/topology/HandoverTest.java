@@ -99,6 +99,34 @@ final class HandoverTest {
     }
 
     @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theStepsStaySmallAfterOneIsRepeated(boolean restartsDriver) {
+        HandoverWorld world = world(3, 2, 500 * GIB);
+        world.streamsUntilNextStepOpens = true;
+        ClusterNode node = join(world);
+        driveUntil(world, state -> handedOver(state) > 0.2);
+
+        // The receiver has its rows, but is down at the switch.
+        long switchedAtNanos = world.nowNanos;
+        world.interference =
+                () -> {
+                    if (world.nowNanos > switchedAtNanos
+                            && world.state().handoverOf(node).hasNextStep()) {
+                        world.dead.add(node.hostId());
+                    }
+                };
+        driveUntil(world, _ -> !world.dead.isEmpty());
+        world.interference = () -> {};
+        world.dead.clear();
+        if (restartsDriver) {
+            world.restartDrivers();
+        }
+        finish(world);
+
+        assertThat(world.states).hasSizeGreaterThan(3 * 16);
+    }
+
+    @ParameterizedTest
     @CsvSource({"1, 0, false", "500, 0, true", "500, 1, false", "0, 4, true"})
     void theDataOrTheSettingDecidesWhetherAJoinTakesSteps(long gib, int steps, boolean takesSteps) {
         HandoverWorld world = world(3, 2, gib * GIB);

@@ -13,6 +13,7 @@ import io.helenus.engine.cluster.ClusterTransformation.AddMember;
 import io.helenus.engine.cluster.ClusterTransformation.FinishJoin;
 import io.helenus.engine.cluster.ClusterTransformation.Register;
 import io.helenus.engine.cluster.GroupChange;
+import io.helenus.engine.cluster.Handover;
 import io.helenus.engine.cluster.InvalidTransformationException;
 import io.helenus.engine.cluster.LevelThreeFixture;
 import io.helenus.engine.cluster.MembershipChange;
@@ -27,6 +28,7 @@ import io.helenus.engine.cluster.metadata.EpochFence;
 import io.helenus.engine.cluster.placement.RequestTimeouts;
 import io.helenus.engine.maintenance.streaming.QuorumOverlap;
 import io.helenus.engine.maintenance.streaming.RangeFetch;
+import io.helenus.engine.maintenance.topology.RangeMovements.Result;
 import io.helenus.engine.schema.system.SystemSchema;
 import io.helenus.gossip.Endpoint;
 import io.helenus.gossip.ring.Member;
@@ -52,6 +54,7 @@ import org.jspecify.annotations.Nullable;
 /// tokens, and fails when a read could miss one.
 final class HandoverWorld implements ClusterMetadata {
     private static final long WRITE_NANOS = TimeUnit.SECONDS.toNanos(3);
+    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
     final Set<UUID> dead = new HashSet<>();
     final List<ClusterState> states = new ArrayList<>();
@@ -60,6 +63,7 @@ final class HandoverWorld implements ClusterMetadata {
     int steps;
     long streamingNanos = TimeUnit.MINUTES.toNanos(5); // of a whole operation
     long nowNanos;
+    boolean streamsUntilNextStepOpens; // else streaming ends within the call that starts it
 
     /// Runs after each entry of a driver and after each round of streaming.
     Runnable interference = () -> {};
@@ -69,8 +73,10 @@ final class HandoverWorld implements ClusterMetadata {
     private final Map<Long, Set<UUID>> complete = new HashMap<>();
     private final Map<Long, Map<UUID, Long>> writtenSinceNanos = new HashMap<>();
     private final Map<String, Driver> drivers = new HashMap<>();
+    private final Set<Handover.Step> streamedSteps = new HashSet<>();
     private ClusterState state;
     private int nodes;
+    private @Nullable Runnable afterOpening;
 
     private record Driver(StagedChange change, HandoverDriver handovers) {}
 
@@ -154,7 +160,7 @@ final class HandoverWorld implements ClusterMetadata {
         return live;
     }
 
-    private CompletionStage<Void> stream(ClusterState planned, ClusterNode subject) {
+    private CompletionStage<Result> stream(ClusterState planned, ClusterNode subject) {
         StreamPlan plan = new StreamPlan(planned, subject);
         if (plan.gaining().keySet().stream().anyMatch(dead::contains)) {
             throw new Blocked();
@@ -175,9 +181,25 @@ final class HandoverWorld implements ClusterMetadata {
         }
         var step = planned.streamingStep();
         double share = step == null ? 1 : new HandoverPlan(planned, subject).shareOf(step.ranges());
-        nowNanos += (long) (share * streamingNanos);
-        interference.run();
-        return CompletableFuture.completedStage(null);
+        boolean hasRows = step != null && !streamedSteps.add(step);
+        long endNanos = nowNanos + (hasRows ? POLL_NANOS : (long) (share * streamingNanos));
+        CompletableFuture<Result> result = new CompletableFuture<>();
+        Runnable end =
+                () -> {
+                    nowNanos = Math.max(nowNanos, endNanos);
+                    interference.run();
+                    result.complete(
+                            state.streamsAs(planned) ? Result.STREAMED : Result.LAYOUT_CHANGED);
+                };
+        Handover handover = planned.handoverOf(subject);
+        if (streamsUntilNextStepOpens
+                && !handover.hasNextStep()
+                && !handover.remaining().isEmpty()) {
+            afterOpening = end;
+        } else {
+            end.run();
+        }
+        return result;
     }
 
     private List<RangeFetch.Part> parts(StreamPlan plan, ClusterState planned, UUID receiver) {
@@ -274,6 +296,10 @@ final class HandoverWorld implements ClusterMetadata {
         }
         append(change);
         Outcome outcome = new Outcome.Committed(state.epoch(), state);
+        if (afterOpening != null && change instanceof ClusterTransformation.OpenStep) {
+            afterOpening.run();
+            afterOpening = null;
+        }
         interference.run();
         return CompletableFuture.completedStage(outcome);
     }

@@ -28,7 +28,7 @@ final class TopologyBugs {
                             "batches one-replica bootstrap steps",
                             "maintenance/topology/HandoverDriver.java",
                             "streaming .apply(state, subject) .thenApply(",
-                            "(handover.remaining().isEmpty() ? streaming.apply(state, subject) : CompletableFuture.<Void>completedStage(null)).thenApply("),
+                            "(handover.remaining().isEmpty() ? streaming.apply(state, subject) : CompletableFuture.completedStage(Result.STREAMED)).thenApply("),
                     KnownBug.of(
                             "decommission does not hand over hints and batchlog",
                             5_000_588_013L,
