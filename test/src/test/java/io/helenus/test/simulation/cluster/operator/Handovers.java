@@ -5,9 +5,9 @@ import static io.helenus.test.simulation.machine.World.SECOND;
 
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
-import io.helenus.engine.cluster.ClusterTransformation;
 import io.helenus.engine.cluster.Handover;
 import io.helenus.engine.cluster.OperationKind;
+import io.helenus.engine.util.json.Json;
 import io.helenus.test.simulation.cluster.Part;
 import io.helenus.test.simulation.cluster.Plan;
 import io.helenus.test.simulation.cluster.Scenario;
@@ -129,13 +129,9 @@ public final class Handovers implements Part {
     }
 
     private boolean setPaused(Chance chance, ClusterNode subject, boolean isPaused) {
-        SimulatedNode via = cluster.anyNode(chance);
-        if (via.isServing()) {
-            var log = via.node().cluster();
-            var change = new ClusterTransformation.PauseHandover(subject.hostId(), isPaused);
-            via.process().start("pause", () -> log.propose(_ -> change));
-        }
-        return via.isServing();
+        String path = isPaused ? "/v1/operations/pause" : "/v1/operations/resume";
+        Json.Members node = Json.object().put("node", subject.hostId().toString());
+        return scenario.admin.post(cluster.anyNode(chance), path, node).isOk();
     }
 
     private void takeBack(Step step) {

@@ -13,7 +13,6 @@ import java.util.stream.Collectors;
 final class AdminRoutes {
     private static final String DIAGNOSTIC = "changes only what a node reports";
     private static final String SECURITY = "needs TLS or logins, which only real processes have";
-    private static final String PROPOSED = "only proposes a log entry, which scenarios do directly";
     private static final String PORTS = "acts on the connections of client ports";
 
     /// With the reason.
@@ -22,8 +21,6 @@ final class AdminRoutes {
                     Map.entry(
                             "POST /v1/stop",
                             "ends the JVM; scenarios run the same shutdown as for SIGTERM"),
-                    Map.entry("POST /v1/operations/pause", PROPOSED),
-                    Map.entry("POST /v1/operations/resume", PROPOSED),
                     Map.entry("POST /v1/gc-statistics", DIAGNOSTIC),
                     Map.entry("POST /v1/logging", DIAGNOSTIC),
                     Map.entry("POST /v1/tracing", DIAGNOSTIC),
