@@ -96,6 +96,9 @@ public final class DurabilityBarrier {
     ///
     /// @return the failures
     CompletionStage<List<ReplicaSyncException>> syncClusterAfterWrites() {
+        if (environment.replicas().others().isEmpty()) {
+            return syncCluster(); // no write is in flight to another node
+        }
         CompletableFuture<Void> timedOut = new CompletableFuture<>();
         environment
                 .timer()
