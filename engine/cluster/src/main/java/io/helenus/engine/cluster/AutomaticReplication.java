@@ -3,6 +3,7 @@ package io.helenus.engine.cluster;
 import io.helenus.engine.schema.ReplicationGroup;
 import io.helenus.engine.schema.ReplicationParams;
 import io.helenus.gossip.ring.Member;
+import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +20,22 @@ public final class AutomaticReplication {
 
     /// Whether [#next] may have a change in this state, depending on the health of the nodes.
     public static boolean isUnsettled(ClusterState state) {
-        return state.schema().groups().stream()
+        return isUnsettled(state, state.schema().groups());
+    }
+
+    /// The same, given an earlier state that was settled. After a schema change, it checks only the changed groups.
+    public static boolean isUnsettled(ClusterState state, ClusterState settled) {
+        boolean isSameTopology =
+                state.nodes().equals(settled.nodes())
+                        && state.relocations().equals(settled.relocations())
+                        && state.operations().failovers().equals(settled.operations().failovers());
+        return isSameTopology
+                ? isUnsettled(state, state.schema().groupsNotIn(settled.schema()))
+                : isUnsettled(state);
+    }
+
+    private static boolean isUnsettled(ClusterState state, List<ReplicationGroup> groups) {
+        return groups.stream()
                 .anyMatch(group ->
                         isFollowing(state, group)
                                 && (state.relocationOf(group) != null

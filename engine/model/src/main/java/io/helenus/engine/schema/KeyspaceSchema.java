@@ -24,6 +24,8 @@ public final class KeyspaceSchema {
     private static final DiffableMap<String, TableSchema> NO_TABLES =
             DiffableMap.empty(SchemaNames.BYTE_ORDER);
     private static final TreePMap<UUID, TreePMap<String, TableSchema>> NO_VIEWS = TreePMap.empty();
+    private static final ReverseIndex<TableSchema, String> NO_TYPE_USERS =
+            ReverseIndex.of(Map.of(), TableSchema::userTypeNames);
 
     private final String name;
     private final ReplicationParams replication;
@@ -33,6 +35,7 @@ public final class KeyspaceSchema {
     private final FunctionCatalog functions;
     private final Map<Annotations.Subject, Annotations> annotations;
     private final TreePMap<UUID, TreePMap<String, TableSchema>> views; // by base table
+    private final ReverseIndex<TableSchema, String> typeUsers;
 
     private KeyspaceSchema(
             String name,
@@ -40,6 +43,7 @@ public final class KeyspaceSchema {
             boolean durableWrites,
             DiffableMap<String, TableSchema> tables,
             TreePMap<UUID, TreePMap<String, TableSchema>> views,
+            ReverseIndex<TableSchema, String> typeUsers,
             NavigableMap<String, UserType> types,
             FunctionCatalog functions,
             Map<Annotations.Subject, Annotations> annotations) {
@@ -51,6 +55,7 @@ public final class KeyspaceSchema {
         this.types = Collections.unmodifiableNavigableMap(types);
         this.functions = functions;
         this.views = views;
+        this.typeUsers = typeUsers;
     }
 
     /// A keyspace with nothing in it.
@@ -62,6 +67,7 @@ public final class KeyspaceSchema {
                 durableWrites,
                 NO_TABLES,
                 NO_VIEWS,
+                NO_TYPE_USERS,
                 new TreeMap<>(SchemaNames.BYTE_ORDER),
                 FunctionCatalog.EMPTY,
                 Map.of());
@@ -136,6 +142,11 @@ public final class KeyspaceSchema {
         return found == null ? List.of() : List.copyOf(found.values());
     }
 
+    /// The tables and views that have a column which contains a user type, by name. The time grows with their number.
+    public List<TableSchema> tablesUsing(String typeName) {
+        return typeUsers.keysOf(typeName).stream().map(tables()::get).toList();
+    }
+
     /// User types by name, in the order of names in `system_schema`.
     public NavigableMap<String, UserType> types() {
         return types;
@@ -152,7 +163,15 @@ public final class KeyspaceSchema {
 
     KeyspaceSchema withFunctions(FunctionCatalog changed) {
         return new KeyspaceSchema(
-                name, replication, durableWrites, tables, views, types, changed, annotations);
+                name,
+                replication,
+                durableWrites,
+                tables,
+                views,
+                typeUsers,
+                types,
+                changed,
+                annotations);
     }
 
     public Annotations annotations(Annotations.Subject subject) {
@@ -169,7 +188,15 @@ public final class KeyspaceSchema {
         all.putAll(replaced);
         all.values().removeIf(Annotations.NONE::equals);
         return new KeyspaceSchema(
-                name, replication, durableWrites, tables, views, types, functions, Map.copyOf(all));
+                name,
+                replication,
+                durableWrites,
+                tables,
+                views,
+                typeUsers,
+                types,
+                functions,
+                Map.copyOf(all));
     }
 
     /// User types such that each comes after those that it is made of, else by name.
@@ -211,6 +238,7 @@ public final class KeyspaceSchema {
                 newDurableWrites,
                 tables,
                 views,
+                typeUsers,
                 types,
                 functions,
                 annotations);
@@ -237,6 +265,7 @@ public final class KeyspaceSchema {
                 durableWrites,
                 tables.plus(table.name(), table),
                 changedViews,
+                typeUsers.replace(table.name(), table(table.name()), table),
                 types,
                 functions,
                 annotations);
@@ -277,6 +306,7 @@ public final class KeyspaceSchema {
                         durableWrites,
                         NO_TABLES,
                         NO_VIEWS,
+                        NO_TYPE_USERS,
                         types,
                         functions,
                         annotations)
@@ -290,6 +320,7 @@ public final class KeyspaceSchema {
                 durableWrites,
                 tables.minus(tableName),
                 viewsWithout(tableName),
+                typeUsers.replace(tableName, table(tableName), null),
                 types,
                 functions,
                 annotations);
@@ -303,8 +334,7 @@ public final class KeyspaceSchema {
                 changedTypes.put(typeName, old.withUserTypesReplaced(replacement)));
         changedTypes.put(type.name(), type);
         List<TableSchema> changedTables =
-                tables().values().stream()
-                        .filter(table -> table.referencesUserType(type.name()))
+                tablesUsing(type.name()).stream()
                         .map(table -> table.withUserTypesReplaced(replacement))
                         .toList();
         return new KeyspaceSchema(
@@ -313,6 +343,7 @@ public final class KeyspaceSchema {
                         durableWrites,
                         tables,
                         views,
+                        typeUsers,
                         changedTypes,
                         functions.withUserTypesReplaced(replacement),
                         annotations)
@@ -330,6 +361,7 @@ public final class KeyspaceSchema {
                 durableWrites,
                 tables,
                 views,
+                typeUsers,
                 changed,
                 functions,
                 Map.copyOf(kept));

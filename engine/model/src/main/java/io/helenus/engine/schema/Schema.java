@@ -2,11 +2,9 @@ package io.helenus.engine.schema;
 
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -22,32 +20,33 @@ public final class Schema {
 
     private final long epoch;
     private final UUID version;
-    private final NavigableMap<String, KeyspaceSchema> keyspaces;
+    private final DiffableMap<String, KeyspaceSchema> keyspaces;
     private final TableIndex index;
 
     public Schema(long epoch, UUID version, Collection<KeyspaceSchema> keyspaces) {
         this.epoch = epoch;
         this.version = version;
-        NavigableMap<String, KeyspaceSchema> byName = new TreeMap<>(SchemaNames.BYTE_ORDER);
+        DiffableMap<String, KeyspaceSchema> byName = DiffableMap.empty(SchemaNames.BYTE_ORDER);
         TableIndex tables = TableIndex.EMPTY;
         for (KeyspaceSchema keyspace : keyspaces) {
-            if (byName.put(keyspace.name(), keyspace) != null) {
+            if (byName.get(keyspace.name()) != null) {
                 throw new IllegalArgumentException("keyspace " + keyspace.name() + " twice");
             }
+            byName = byName.plus(keyspace.name(), keyspace);
             tables = tables.replace(null, keyspace);
         }
-        this.keyspaces = Collections.unmodifiableNavigableMap(byName);
+        this.keyspaces = byName;
         index = tables;
     }
 
     private Schema(
             long epoch,
             UUID version,
-            NavigableMap<String, KeyspaceSchema> keyspaces,
+            DiffableMap<String, KeyspaceSchema> keyspaces,
             TableIndex index) {
         this.epoch = epoch;
         this.version = version;
-        this.keyspaces = Collections.unmodifiableNavigableMap(keyspaces);
+        this.keyspaces = keyspaces;
         this.index = index;
     }
 
@@ -68,7 +67,7 @@ public final class Schema {
 
     /// Keyspaces by name, those of the system included.
     public NavigableMap<String, KeyspaceSchema> keyspaces() {
-        return keyspaces;
+        return keyspaces.entries();
     }
 
     public List<KeyspaceSchema> userKeyspaces() {
@@ -94,7 +93,7 @@ public final class Schema {
     /// The group of each keyspace, even if it has no tables, and then those of the tables with a replication of their own.
     public List<ReplicationGroup> groups() {
         List<ReplicationGroup> groups = new ArrayList<>();
-        keyspaces.values().forEach(keyspace -> groups.add(ReplicationGroup.of(keyspace)));
+        keyspaces().values().forEach(keyspace -> groups.add(ReplicationGroup.of(keyspace)));
         for (TableSchema table : tablesWith(TableTrait.OWN_REPLICATION)) {
             KeyspaceSchema keyspace = Objects.requireNonNull(keyspace(table.keyspace()));
             groups.add(new ReplicationGroup(keyspace, table));
@@ -148,16 +147,42 @@ public final class Schema {
         return index.byId().valuesNotIn(other.index.byId(), TableSchema::equals);
     }
 
+    /// The keyspaces that another schema lacks or defines differently, in name order. The time grows as that of [#tablesNotIn].
+    public List<KeyspaceSchema> keyspacesNotIn(Schema other) {
+        return keyspaces.valuesNotIn(other.keyspaces, KeyspaceSchema::equals);
+    }
+
+    /// The [#groups] that another schema lacks, or may replicate differently. The time grows with the differences.
+    public List<ReplicationGroup> groupsNotIn(Schema other) {
+        List<ReplicationGroup> groups = new ArrayList<>();
+        for (KeyspaceSchema keyspace : keyspacesNotIn(other)) {
+            KeyspaceSchema old = other.keyspace(keyspace.name());
+            if (old != null && !old.replication().equals(keyspace.replication())) {
+                return groups(); // tables with their own replication inherit `sloppy_quorum`
+            }
+            if (old == null) {
+                groups.add(ReplicationGroup.of(keyspace));
+            }
+            for (TableSchema table : keyspace.tablesNotIn(old)) {
+                if (TableTrait.OWN_REPLICATION.isOf(table)) {
+                    groups.add(new ReplicationGroup(keyspace, table));
+                }
+            }
+        }
+        return groups;
+    }
+
+    /// Whether the [#groups] of another schema are sure to have the same ids and replication.
+    public boolean hasSameGroups(Schema other) {
+        return groupsNotIn(other).isEmpty() && other.groupsNotIn(this).isEmpty();
+    }
+
     /// The schema of the next epoch.
     public Schema apply(SchemaTransformation transformation) {
         String name = transformation.keyspace();
-        NavigableMap<String, KeyspaceSchema> changed = new TreeMap<>(keyspaces);
         KeyspaceSchema after = transformation.applyTo(keyspaces.get(name));
-        if (after == null) {
-            changed.remove(name);
-        } else {
-            changed.put(name, after);
-        }
+        DiffableMap<String, KeyspaceSchema> changed =
+                after == null ? keyspaces.minus(name) : keyspaces.plus(name, after);
         byte[] bytes = SchemaCodec.encode(transformation);
         UUID next = SchemaCodec.nextVersion(version, epoch + 1, bytes);
         return new Schema(epoch + 1, next, changed, index.replace(keyspaces.get(name), after));
@@ -168,7 +193,7 @@ public final class Schema {
         return other instanceof Schema that
                 && epoch == that.epoch
                 && version.equals(that.version)
-                && keyspaces.equals(that.keyspaces);
+                && keyspaces().equals(that.keyspaces());
     }
 
     @Override

@@ -3,8 +3,8 @@ package io.helenus.engine.schema;
 import io.helenus.engine.types.UserType;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.NavigableMap;
-import java.util.TreeMap;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /// A schema change as reported to clients: as the result of the statement, and as an event to registered connections.
@@ -59,9 +59,10 @@ public record SchemaChange(
     /// is made of, what is dropped before.
     public static List<SchemaChange> between(Schema before, Schema after) {
         List<SchemaChange> changes = new ArrayList<>();
-        NavigableMap<String, KeyspaceSchema> names = new TreeMap<>(before.keyspaces());
-        names.putAll(after.keyspaces());
-        for (String name : names.keySet()) {
+        Set<String> names = new TreeSet<>(SchemaNames.BYTE_ORDER);
+        before.keyspacesNotIn(after).forEach(keyspace -> names.add(keyspace.name()));
+        after.keyspacesNotIn(before).forEach(keyspace -> names.add(keyspace.name()));
+        for (String name : names) {
             KeyspaceSchema old = before.keyspace(name);
             KeyspaceSchema now = after.keyspace(name);
             if (old == null && now != null) {
@@ -70,7 +71,7 @@ public record SchemaChange(
             } else if (old != null && now == null) {
                 contents(old, KeyspaceSchema.empty(name, old.replication(), true), changes);
                 changes.add(ofKeyspace(Kind.DROPPED, name));
-            } else if (old != null && now != null && !old.equals(now)) {
+            } else if (old != null && now != null) {
                 boolean altered =
                         !old.replication().equals(now.replication())
                                 || old.durableWrites() != now.durableWrites();

@@ -16,7 +16,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -372,7 +374,23 @@ public final class TableSchema {
     }
 
     public boolean referencesUserType(String typeName) {
-        return columns.stream().anyMatch(c -> c.type().referencesUserType(keyspace, typeName));
+        return userTypeNames().contains(typeName);
+    }
+
+    /// The user types of its keyspace that its columns contain, at any depth.
+    Set<String> userTypeNames() {
+        Set<String> names = new TreeSet<>();
+        columns.forEach(column -> addUserTypes(column.type(), names));
+        return names;
+    }
+
+    private void addUserTypes(CqlType type, Set<String> names) {
+        if (type instanceof UserType user
+                && user.keyspace().equals(keyspace)
+                && !names.add(user.name())) {
+            return; // its fields have been visited
+        }
+        type.subTypes().forEach(part -> addUserTypes(part, names));
     }
 
     /// Whether the function masks any of its columns.

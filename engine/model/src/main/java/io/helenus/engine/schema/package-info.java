@@ -21,6 +21,9 @@
 /// Called by the query layer, storage and the metadata log, on any thread. It does no I/O, reads no clock and does
 /// not depend on its callers. Everything is immutable except builders, which are confined to one thread.
 ///
+/// A schema change costs what it changes. Keyspaces and tables are kept in [io.helenus.engine.schema.DiffableMap]s, so a listener
+/// gets the differences from `keyspacesNotIn`, `groupsNotIn` and `tablesNotIn` instead of visiting the whole schema.
+///
 /// A materialized view is a table that refers to its base table ([io.helenus.engine.schema.ViewSchema]).
 ///
 /// Each column has an id that is unique in its table, and stored rows refer to columns by id, not by name. A

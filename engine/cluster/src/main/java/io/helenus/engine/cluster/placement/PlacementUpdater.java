@@ -10,12 +10,15 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// Applies the cluster metadata to the replica placement, and tracks the oldest epoch whose requests are served. Any
 /// thread.
 public final class PlacementUpdater {
     private final ClusterReplicas replicas;
     private final ServedEpochs served = new ServedEpochs();
+    private @Nullable ClusterState last; // guarded by this, as the next
+    private Map<String, Replication> replications = Map.of();
 
     /// @param replicas that requests ask
     public PlacementUpdater(ClusterReplicas replicas) {
@@ -23,9 +26,20 @@ public final class PlacementUpdater {
     }
 
     /// This node has followed up to a state.
-    public void changed(ClusterState now) {
+    public synchronized void changed(ClusterState now) {
         served.advance(now);
         replicas.setOutages(outages(now));
+        // Most changes of the metadata leave every group as it is.
+        if (last == null
+                || !last.relocations().equals(now.relocations())
+                || !last.schema().hasSameGroups(now.schema())) {
+            replications = replications(now);
+        }
+        last = now;
+        replicas.changed(now, beingRemoved(now), replications);
+    }
+
+    private static Map<String, Replication> replications(ClusterState now) {
         Map<String, Replication> groups = new HashMap<>(); // asked, never iterated
         for (ReplicationGroup group : now.schema().groups()) {
             groups.put(
@@ -35,7 +49,7 @@ public final class PlacementUpdater {
                             now.alsoWrittenBy(group),
                             now.readBy(group).equals(group.replication())));
         }
-        replicas.changed(now, beingRemoved(now), groups);
+        return Map.copyOf(groups);
     }
 
     private static Map<String, String> outages(ClusterState state) {

@@ -5,6 +5,7 @@ import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.Handover;
 import io.helenus.engine.schema.ReplicationGroup;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -60,7 +61,9 @@ final class ServedEpochs {
             }
             ring.changed = now.epoch();
         }
-        for (ReplicationGroup group : now.schema().groups()) {
+        boolean isRelocating = !before.relocations().isEmpty() || !now.relocations().isEmpty();
+        for (ReplicationGroup group :
+                isRelocating ? now.schema().groups() : List.<ReplicationGroup>of()) {
             ReplicationGroup old = before.schema().counterpartOf(group);
             if (old == null || !isRelocationStep(before, old, now, group)) {
                 continue;

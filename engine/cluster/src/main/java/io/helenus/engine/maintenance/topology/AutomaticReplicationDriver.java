@@ -14,6 +14,7 @@ import io.helenus.engine.util.background.BackgroundTasks;
 import io.helenus.engine.util.background.Backoff;
 import io.helenus.engine.util.background.Next;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /// Proposes the changes of [AutomaticReplication] on the first live node. [ReplicationChangeDriver] then streams the data.
 public final class AutomaticReplicationDriver {
@@ -23,6 +24,7 @@ public final class AutomaticReplicationDriver {
     private final ClusterMetadata cluster;
     private final ClusterPlanner planner;
     private final BackgroundTask task;
+    private volatile @Nullable ClusterState settled; // the last state, if it needed no change
 
     public AutomaticReplicationDriver(
             ClusterMetadata cluster, BackgroundTasks tasks, ReplicaHealth health) {
@@ -50,7 +52,13 @@ public final class AutomaticReplicationDriver {
 
     /// To be called with the present state, and with each later one.
     public void changed(ClusterState state) {
-        if (AutomaticReplication.isUnsettled(state)) {
+        ClusterState known = settled;
+        boolean isUnsettled =
+                known == null
+                        ? AutomaticReplication.isUnsettled(state)
+                        : AutomaticReplication.isUnsettled(state, known);
+        settled = isUnsettled ? null : state;
+        if (isUnsettled) {
             task.schedule(CHECK_NANOS);
         }
     }

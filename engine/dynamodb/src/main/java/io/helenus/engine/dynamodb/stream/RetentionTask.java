@@ -6,9 +6,10 @@ import io.helenus.engine.dynamodb.table.ItemTable;
 import io.helenus.engine.dynamodb.table.ItemTables;
 import io.helenus.engine.dynamodb.table.StreamSwitch;
 import io.helenus.engine.replication.Coordinator;
-import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.SchemaChange;
+import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.schema.TableTrait;
 import io.helenus.engine.schema.options.ChangeFeedOption;
 import io.helenus.engine.storage.metadatalog.SchemaListener;
 import io.helenus.engine.util.background.BackgroundTask;
@@ -58,15 +59,19 @@ final class RetentionTask implements SchemaListener {
 
     @Override
     public void schemaChanged(Schema before, Schema after, List<SchemaChange> changes) {
-        if (hasFeed(after)) {
+        // A change of replication can bring a table with a stream into this region.
+        if (after.tablesNotIn(before).stream().anyMatch(this::hasFeed)
+                || (!after.hasSameGroups(before) && hasFeed(after))) {
             task.wake(); // a shorter retention cannot wait for the scheduled run
         }
     }
 
     private boolean hasFeed(Schema schema) {
-        KeyspaceSchema keyspace = schema.keyspace(backend.keyspace());
-        return keyspace != null
-                && keyspace.tables().values().stream().anyMatch(table -> table.changeLog() != null);
+        return schema.tablesWith(TableTrait.CHANGE_FEED).stream().anyMatch(this::hasFeed);
+    }
+
+    private boolean hasFeed(TableSchema table) {
+        return table.changeLog() != null && table.keyspace().equals(backend.keyspace());
     }
 
     private Next run() {

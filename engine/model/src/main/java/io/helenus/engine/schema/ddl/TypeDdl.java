@@ -132,7 +132,7 @@ record TypeDdl(Schema schema) {
             throw CqlException.invalid(adding + "it would create a circular reference");
         }
         String tables =
-                keyspace.tables().values().stream()
+                keyspace.tablesUsing(type.name()).stream()
                         .filter(table -> isInPartitionKey(table, type))
                         .map(TableSchema::toString)
                         .collect(Collectors.joining(", "));
@@ -203,8 +203,8 @@ record TypeDdl(Schema schema) {
             throw CqlException.invalid(using.formatted(keyspaceName, name, "user types", types));
         }
         String tables =
-                keyspace.tables().values().stream()
-                        .filter(table -> !table.isView() && table.referencesUserType(name))
+                keyspace.tablesUsing(name).stream()
+                        .filter(table -> !table.isView())
                         .map(TableSchema::name)
                         .collect(Collectors.joining(", "));
         if (!tables.isEmpty()) {

@@ -64,7 +64,7 @@ public final class TypeLimits {
         for (UserType type : keyspace.types().values()) {
             requireUser(type, keyspace, altered, type::cqlName);
         }
-        for (TableSchema table : keyspace.tables().values()) {
+        for (TableSchema table : keyspace.tablesUsing(altered)) {
             for (ColumnSchema column : table.columns()) {
                 requireUser(
                         column.type(),

@@ -42,7 +42,9 @@ public final class SchemaGuardrails {
         String keyspace = change.keyspace();
         switch (change) {
             case SchemaTransformation.CreateKeyspace create -> {
-                check.threshold(Threshold.KEYSPACES, keyspace, after.userKeyspaces().size());
+                if (check.isSet(Threshold.KEYSPACES)) {
+                    check.threshold(Threshold.KEYSPACES, keyspace, after.userKeyspaces().size());
+                }
                 replication("keyspace " + keyspace, create.replication());
             }
             case SchemaTransformation.AlterKeyspace alter ->
@@ -111,12 +113,14 @@ public final class SchemaGuardrails {
         if (!table.indexes().isEmpty()) { // a restored or copied table
             indexes(table, table.indexes().lastKey());
         }
-        check.threshold(
-                Threshold.TABLES,
-                table.name(),
-                after.userKeyspaces().stream()
-                        .mapToLong(keyspace -> keyspace.tables().size())
-                        .sum());
+        if (check.isSet(Threshold.TABLES)) {
+            check.threshold(
+                    Threshold.TABLES,
+                    table.name(),
+                    after.userKeyspaces().stream()
+                            .mapToLong(keyspace -> keyspace.tables().size())
+                            .sum());
+        }
     }
 
     private void indexes(TableSchema table, String added) {

@@ -6,6 +6,7 @@ import io.helenus.engine.cluster.FeatureLevel;
 import io.helenus.engine.cluster.PlaceholderAddress;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.Schema;
+import io.helenus.engine.schema.SchemaNames;
 import io.helenus.engine.schema.TableSchema;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,16 +34,16 @@ final class ClusterChanges {
 
     private static String describe(Schema before, Schema after) {
         List<String> changes = new ArrayList<>();
-        for (KeyspaceSchema old : before.userKeyspaces()) {
+        for (KeyspaceSchema old : userKeyspacesNotIn(before, after)) {
             if (after.keyspace(old.name()) == null) {
                 changes.add("Dropped keyspace " + old.name());
             }
         }
-        for (KeyspaceSchema keyspace : after.userKeyspaces()) {
+        for (KeyspaceSchema keyspace : userKeyspacesNotIn(after, before)) {
             KeyspaceSchema old = before.keyspace(keyspace.name());
             if (old == null) {
                 changes.add("Created keyspace " + keyspace.name());
-            } else if (!old.equals(keyspace)) {
+            } else {
                 List<String> tables = tables(old, keyspace, before, after);
                 changes.addAll(
                         tables.isEmpty() ? List.of("Altered keyspace " + keyspace.name()) : tables);
@@ -51,15 +52,21 @@ final class ClusterChanges {
         return changes.isEmpty() ? "Changed the schema" : String.join("; ", changes);
     }
 
+    private static List<KeyspaceSchema> userKeyspacesNotIn(Schema schema, Schema other) {
+        return schema.keyspacesNotIn(other).stream()
+                .filter(keyspace -> !SchemaNames.isSystem(keyspace.name()))
+                .toList();
+    }
+
     private static List<String> tables(
             KeyspaceSchema old, KeyspaceSchema keyspace, Schema before, Schema after) {
         List<String> changes = new ArrayList<>();
-        for (TableSchema table : old.tables().values()) {
+        for (TableSchema table : old.tablesNotIn(keyspace)) {
             if (after.table(table.id()) == null) {
                 changes.add("Dropped " + name(table));
             }
         }
-        for (TableSchema table : keyspace.tables().values()) {
+        for (TableSchema table : keyspace.tablesNotIn(old)) {
             TableSchema earlier = before.table(table.id());
             if (earlier == null) {
                 changes.add("Created " + name(table));

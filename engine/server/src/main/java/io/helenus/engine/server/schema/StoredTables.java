@@ -519,8 +519,8 @@ public final class StoredTables {
     }
 
     private void createAndAlter(Schema before, Schema after, boolean visitsAll) {
-        for (KeyspaceSchema keyspace : after.keyspaces().values()) {
-            if (!isStored(keyspace) || keyspace.equals(before.keyspace(keyspace.name()))) {
+        for (KeyspaceSchema keyspace : after.keyspacesNotIn(before)) {
+            if (!isStored(keyspace)) {
                 continue;
             }
             makeDirectory(keyspace);

@@ -150,9 +150,8 @@ public record TableSettingsMapper(
 
     /// Rejects table options that storage cannot use: once in the metadata log, they would fail every start.
     void requireUsable(Schema before, Schema after) {
-        for (KeyspaceSchema keyspace : after.keyspaces().values()) {
-            if (SchemaNames.isSystem(keyspace.name())
-                    || keyspace.equals(before.keyspace(keyspace.name()))) {
+        for (KeyspaceSchema keyspace : after.keyspacesNotIn(before)) {
+            if (SchemaNames.isSystem(keyspace.name())) {
                 continue;
             }
             for (TableSchema table : keyspace.tablesNotIn(before.keyspace(keyspace.name()))) {

@@ -99,7 +99,7 @@ public final class MetadataHistory {
 
     /// Remembers the tables that are in the one and not in the other.
     public void noteDropped(Schema before, Schema after) {
-        for (KeyspaceSchema keyspace : before.keyspaces().values()) {
+        for (KeyspaceSchema keyspace : before.keyspacesNotIn(after)) {
             for (TableSchema table :
                     KeyspaceSchema.withChangeLogs(
                             keyspace.tablesNotIn(after.keyspace(keyspace.name())))) {
