@@ -3,12 +3,9 @@ package io.helenus.engine.cluster.auth;
 import io.helenus.engine.schema.DiffableMap;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Builds the next [RoleCatalog] from changes. Deterministic; for one thread.
@@ -19,6 +16,7 @@ final class CatalogEdit {
     private DiffableMap<String, ServiceLevel> serviceLevels;
     private DiffableMap<String, String> attachments;
     private DiffableMap<String, AccessKey> keys;
+    private RoleReferences references;
     private long lastId;
     private @Nullable PagingKey pagingKey;
 
@@ -29,13 +27,22 @@ final class CatalogEdit {
         serviceLevels = before.serviceLevels;
         attachments = before.attachments;
         keys = before.accessKeys;
+        references = before.references();
         lastId = before.lastId();
         pagingKey = before.pagingKey();
     }
 
     RoleCatalog toCatalog() {
         return new RoleCatalog(
-                lastId, roles, identities, cidrGroups, serviceLevels, attachments, keys, pagingKey);
+                lastId,
+                roles,
+                identities,
+                cidrGroups,
+                serviceLevels,
+                attachments,
+                keys,
+                references,
+                pagingKey);
     }
 
     void apply(RoleChange change) {
@@ -45,10 +52,10 @@ final class CatalogEdit {
             case RoleChange.GrantRole(String role, String member) -> {
                 Set<String> memberOf = new TreeSet<>(require(member).memberOf());
                 memberOf.add(require(role).name());
-                roles = roles.plus(member, require(member).withMemberOf(memberOf));
+                setRole(member, require(member).withMemberOf(memberOf));
             }
             case RoleChange.RevokeRole(String role, String member) ->
-                    roles = roles.plus(member, withoutMembership(require(member), role));
+                    setRole(member, withoutMembership(require(member), role));
             case RoleChange.Grant(String role, Resource resource, var permissions) ->
                     changeGrant(role, resource, Permission.mask(permissions), 0);
             case RoleChange.Revoke(String role, Resource resource, var permissions) ->
@@ -58,20 +65,19 @@ final class CatalogEdit {
             case RoleChange.RevokeKeys(String role, KeyGrant grant) ->
                     changeKeyGrants(role, grants -> grants.remove(grant));
             case RoleChange.PutIdentity(String identity, String role) ->
-                    identities = identities.plus(identity, require(role).name());
-            case RoleChange.DropIdentity(String identity) ->
-                    identities = identities.minus(identity);
+                    setIdentity(identity, require(role).name());
+            case RoleChange.DropIdentity(String identity) -> setIdentity(identity, null);
             case RoleChange.PutAccessKey(AccessKey key) -> {
                 Role _ = require(key.role());
-                keys = keys.plus(key.id(), key);
+                setKey(key.id(), key);
             }
             case RoleChange.UseAccessKey(String id, long millis) -> {
                 AccessKey key = keys.get(id);
                 if (key != null) {
-                    keys = keys.plus(id, key.withLastUse(Math.max(millis, key.lastUsedMillis())));
+                    setKey(id, key.withLastUse(Math.max(millis, key.lastUsedMillis())));
                 }
             }
-            case RoleChange.DropAccessKey(String id) -> keys = keys.minus(id);
+            case RoleChange.DropAccessKey(String id) -> setKey(id, null);
             case RoleChange.PutCidrGroup(String name, var cidrs) ->
                     cidrGroups = cidrGroups.plus(name, cidrs);
             case RoleChange.DropCidrGroup(String name) -> cidrGroups = cidrGroups.minus(name);
@@ -99,26 +105,23 @@ final class CatalogEdit {
     private void put(Role role) {
         Role existing = roles.get(role.name());
         Role kept = existing == null ? Role.named(role.name()).withId(++lastId) : existing;
-        roles =
-                roles.plus(
-                        role.name(),
-                        role.withId(kept.id())
-                                .withMemberOf(kept.memberOf())
-                                .withGrants(kept.grants())
-                                .withKeyGrants(kept.keyGrants()));
+        setRole(
+                role.name(),
+                role.withId(kept.id())
+                        .withMemberOf(kept.memberOf())
+                        .withGrants(kept.grants())
+                        .withKeyGrants(kept.keyGrants()));
     }
 
     private void drop(String name) {
-        roles = roles.minus(require(name).name());
-        for (Role role : roles.asMap().values()) {
-            if (role.memberOf().contains(name)) {
-                roles = roles.plus(role.name(), withoutMembership(role, name));
-            }
+        setRole(require(name).name(), null);
+        for (String member : references.members().keysOf(name)) {
+            setRole(member, withoutMembership(require(member), name));
         }
-        identities = identities.minusValues(name::equals);
-        keys = keys.minusValues(key -> key.role().equals(name));
+        references.identities().keysOf(name).forEach(identity -> setIdentity(identity, null));
+        references.accessKeys().keysOf(name).forEach(id -> setKey(id, null));
         attachments = attachments.minus(name);
-        revokeAllOn(Set.of(Resource.role(name)));
+        revokeAllOn(Resource.role(name));
     }
 
     private static Role withoutMembership(Role member, String role) {
@@ -133,35 +136,43 @@ final class CatalogEdit {
     private void changeGrant(String name, Resource resource, int added, int removed) {
         Role role = require(name);
         int mask = (Permission.mask(role.grantedOn(resource)) | added) & ~removed;
-        Map<Resource, Set<Permission>> grants = new TreeMap<>(role.grants());
-        if (mask == 0) {
-            grants.remove(resource);
-        } else {
-            grants.put(resource, Collections.unmodifiableSet(Permission.fromMask(mask)));
-        }
-        roles = roles.plus(name, role.withGrants(grants));
+        Role changed =
+                role.withGrant(resource, Collections.unmodifiableSet(Permission.fromMask(mask)));
+        references = references.withGrantOn(resource, changed);
+        roles = roles.plus(name, changed);
     }
 
     private void changeKeyGrants(String name, Consumer<Set<KeyGrant>> change) {
         Role role = require(name);
         Set<KeyGrant> grants = new TreeSet<>(role.keyGrants());
         change.accept(grants);
-        roles = roles.plus(name, role.withKeyGrants(grants));
+        setRole(name, role.withKeyGrants(grants));
     }
 
-    void revokeAllOn(Set<Resource> resources) {
-        Predicate<KeyGrant> isRevoked = grant -> resources.contains(grant.table());
-        for (Role role : roles.asMap().values()) {
-            for (Resource resource : role.grants().keySet()) {
-                if (resources.contains(resource)) {
-                    changeGrant(
-                            role.name(), resource, 0, Permission.mask(role.grantedOn(resource)));
-                }
-            }
-            if (!role.keyGrants().isEmpty() && role.keyGrants().stream().anyMatch(isRevoked)) {
-                changeKeyGrants(role.name(), grants -> grants.removeIf(isRevoked));
+    void revokeAllOn(Resource resource) {
+        for (String grantee : references.grantees().keysOf(resource)) {
+            Role role = require(grantee);
+            changeGrant(grantee, resource, 0, Permission.mask(role.grantedOn(resource)));
+            if (!role.keyGrants().isEmpty()) {
+                changeKeyGrants(
+                        grantee, grants -> grants.removeIf(it -> it.table().equals(resource)));
             }
         }
+    }
+
+    private void setRole(String name, @Nullable Role role) {
+        references = references.withRole(name, roles.get(name), role);
+        roles = role == null ? roles.minus(name) : roles.plus(name, role);
+    }
+
+    private void setIdentity(String identity, @Nullable String role) {
+        references = references.withIdentity(identity, identities.get(identity), role);
+        identities = role == null ? identities.minus(identity) : identities.plus(identity, role);
+    }
+
+    private void setKey(String id, @Nullable AccessKey key) {
+        references = references.withAccessKey(id, keys.get(id), key);
+        keys = key == null ? keys.minus(id) : keys.plus(id, key);
     }
 
     private Role require(String name) {

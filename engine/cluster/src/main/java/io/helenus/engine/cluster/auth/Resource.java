@@ -16,6 +16,7 @@ import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.SchemaChange;
 import io.helenus.engine.schema.SchemaNames;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -136,9 +137,22 @@ public final class Resource implements Comparable<Resource> {
 
     /// The resources that a schema change brings into being, on which its author gets all permissions.
     public static List<Resource> createdBy(SchemaChange change) {
-        if (change.kind() != SchemaChange.Kind.CREATED) {
+        return change.kind() == SchemaChange.Kind.CREATED ? subjectsOf(change) : List.of();
+    }
+
+    /// The resources that a schema change removes. Each table and function of a dropped keyspace has a change of its own.
+    static List<Resource> droppedBy(SchemaChange change) {
+        if (change.kind() != SchemaChange.Kind.DROPPED) {
             return List.of();
         }
+        List<Resource> dropped = new ArrayList<>(subjectsOf(change));
+        if (change.target() == SchemaChange.Target.KEYSPACE) {
+            dropped.add(allTables(change.keyspace()));
+        }
+        return dropped;
+    }
+
+    private static List<Resource> subjectsOf(SchemaChange change) {
         String keyspace = change.keyspace();
         return switch (change.target()) {
             case KEYSPACE -> List.of(keyspace(keyspace), functions(keyspace));
@@ -231,7 +245,10 @@ public final class Resource implements Comparable<Resource> {
         if (order == 0) {
             order = keyspace.compareTo(other.keyspace);
         }
-        return order != 0
+        if (order == 0) {
+            order = SchemaNames.BYTE_ORDER.compare(name, other.name);
+        }
+        return order != 0 || kind != Kind.FUNCTION
                 ? order
                 : new FunctionSignature(name, argumentTypes)
                         .compareTo(new FunctionSignature(other.name, other.argumentTypes));

@@ -1,6 +1,7 @@
 package io.helenus.engine.cluster.auth;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +13,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.pcollections.TreePMap;
 
 /// A role, without what it inherits. Its sets and its map are sorted.
 ///
@@ -42,7 +44,15 @@ public record Role(
         datacenters = Collections.unmodifiableSet(new TreeSet<>(datacenters));
         cidrGroups = Collections.unmodifiableSet(new TreeSet<>(cidrGroups));
         memberOf = Collections.unmodifiableSet(new TreeSet<>(memberOf));
-        grants = Collections.unmodifiableMap(new TreeMap<>(grants));
+        grants = persistent(grants);
+    }
+
+    /// A role has a grant on each table and role that it has created, so a change must not copy them all.
+    private static TreePMap<Resource, Set<Permission>> persistent(
+            Map<Resource, Set<Permission>> grants) {
+        return grants instanceof TreePMap<Resource, Set<Permission>> same
+                ? same
+                : TreePMap.from(grants);
     }
 
     /// A role without a password or any permission, which cannot log in.
@@ -115,6 +125,13 @@ public record Role(
         return edited(draft -> draft.grants = value);
     }
 
+    /// @param permissions empty to remove the grant
+    Role withGrant(Resource resource, Set<Permission> permissions) {
+        var all = persistent(grants);
+        return withGrants(
+                permissions.isEmpty() ? all.minus(resource) : all.plus(resource, permissions));
+    }
+
     private Role edited(Consumer<Draft> edit) {
         Draft draft = new Draft();
         edit.accept(draft);
@@ -159,6 +176,16 @@ public record Role(
 
     /// All its grants, as listings show them.
     public SortedMap<Resource, List<ListedGrant>> listedGrants() {
+        return listed(grants, keyGrants);
+    }
+
+    public List<ListedGrant> listedGrantsOn(Resource resource) {
+        return listed(Map.of(resource, grantedOn(resource)), keyGrantsOn(resource))
+                .getOrDefault(resource, List.of());
+    }
+
+    private static SortedMap<Resource, List<ListedGrant>> listed(
+            Map<Resource, Set<Permission>> grants, Collection<KeyGrant> keyGrants) {
         SortedMap<Resource, List<ListedGrant>> all = new TreeMap<>();
         grants.forEach((resource, permissions) ->
                 all.put(

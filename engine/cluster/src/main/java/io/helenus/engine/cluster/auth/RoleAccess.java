@@ -35,7 +35,7 @@ public final class RoleAccess {
         this.serviceLevel = serviceLevel;
         canLogin = own.canLogin();
         superuser = roles.stream().anyMatch(Role::superuser);
-        for (Role role : roles) {
+        for (Role role : superuser ? List.<Role>of() : roles) { // a superuser needs no grants
             role.grants()
                     .forEach((resource, permissions) ->
                             masks.merge(resource, Permission.mask(permissions), (a, b) -> a | b));

@@ -2,6 +2,7 @@ package io.helenus.engine.cluster.auth;
 
 import io.helenus.engine.schema.DiffableMap;
 import io.helenus.engine.schema.Schema;
+import io.helenus.engine.schema.SchemaChange;
 import java.net.InetAddress;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -16,7 +17,6 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// All roles, certificate identities, access keys, CIDR groups and service levels of a cluster at one epoch. Immutable. A metadata change that does
@@ -35,6 +35,7 @@ public final class RoleCatalog {
     final DiffableMap<String, ServiceLevel> serviceLevels;
     final DiffableMap<String, String> attachments;
     final DiffableMap<String, AccessKey> accessKeys;
+    private volatile @Nullable RoleReferences references; // see references()
     private final @Nullable PagingKey pagingKey;
     private final Map<String, RoleAccess> accessByRole = new ConcurrentHashMap<>();
 
@@ -55,6 +56,7 @@ public final class RoleCatalog {
                 DiffableMap.of(serviceLevels),
                 DiffableMap.of(attachments),
                 DiffableMap.of(accessKeys),
+                null,
                 pagingKey);
     }
 
@@ -66,6 +68,7 @@ public final class RoleCatalog {
             DiffableMap<String, ServiceLevel> serviceLevels,
             DiffableMap<String, String> attachments,
             DiffableMap<String, AccessKey> accessKeys,
+            @Nullable RoleReferences references,
             @Nullable PagingKey pagingKey) {
         this.lastId = lastId;
         this.roles = roles;
@@ -74,6 +77,7 @@ public final class RoleCatalog {
         this.serviceLevels = serviceLevels;
         this.attachments = attachments;
         this.accessKeys = accessKeys;
+        this.references = references;
         this.pagingKey = pagingKey;
     }
 
@@ -82,13 +86,23 @@ public final class RoleCatalog {
     public RoleCatalog notIn(RoleCatalog other) {
         return new RoleCatalog(
                 lastId,
-                roles.notIn(other.roles),
-                identities.notIn(other.identities),
-                cidrGroups.notIn(other.cidrGroups),
-                serviceLevels.notIn(other.serviceLevels),
-                attachments.notIn(other.attachments),
-                accessKeys.notIn(other.accessKeys),
+                roles.notIn(other.roles).asMap(),
+                identities.notIn(other.identities).asMap(),
+                cidrGroups.notIn(other.cidrGroups).asMap(),
+                serviceLevels.notIn(other.serviceLevels).asMap(),
+                attachments.notIn(other.attachments).asMap(),
+                accessKeys.notIn(other.accessKeys).asMap(),
                 pagingKey);
+    }
+
+    /// An edit passes them on to the next catalog. A decoded catalog builds them on first use.
+    RoleReferences references() {
+        RoleReferences known = references;
+        if (known == null) {
+            known = RoleReferences.of(roles(), identities(), accessKeys());
+            references = known;
+        }
+        return known;
     }
 
     /// The id of the role that was created last; 0 if there has never been one.
@@ -133,8 +147,17 @@ public final class RoleCatalog {
         return accessKeys.asMap();
     }
 
+    /// The roles that have a grant on exactly this resource, by name.
+    public List<Role> granteesOf(Resource resource) {
+        return references().grantees().keysOf(resource).stream()
+                .map(name -> Objects.requireNonNull(roles.get(name)))
+                .toList();
+    }
+
     public List<AccessKey> accessKeysOf(String role) {
-        return accessKeys().values().stream().filter(key -> key.role().equals(role)).toList();
+        return references().accessKeys().keysOf(role).stream()
+                .map(id -> Objects.requireNonNull(accessKeys.get(id)))
+                .toList();
     }
 
     public SortedMap<String, List<Cidr>> cidrGroups() {
@@ -222,30 +245,24 @@ public final class RoleCatalog {
     /// Removes the grants on keyspaces, tables and functions that a schema change has dropped, so that a new object of
     /// the same name does not inherit them. Returns this instance if there are none.
     public RoleCatalog withoutDropped(Schema before, Schema after) {
-        // The system tables depend on the release, so a resource that neither schema has is kept.
-        SortedSet<Resource> dropped = new TreeSet<>();
-        Consumer<Resource> check =
-                resource -> {
-                    if (!resource.existsIn(after) && resource.existsIn(before)) {
-                        dropped.add(resource);
-                    }
-                };
-        for (Role role : roles().values()) {
-            role.grants().keySet().forEach(check);
-            role.keyGrants().forEach(grant -> check.accept(grant.table()));
-        }
+        List<Resource> dropped =
+                SchemaChange.between(before, after).stream()
+                        .flatMap(change -> Resource.droppedBy(change).stream())
+                        .filter(resource -> !resource.existsIn(after))
+                        .filter(resource -> !references().grantees().keysOf(resource).isEmpty())
+                        .toList();
         if (dropped.isEmpty()) {
             return this;
         }
         CatalogEdit edit = new CatalogEdit(this);
-        edit.revokeAllOn(dropped);
+        dropped.forEach(edit::revokeAllOn);
         return edit.toCatalog();
     }
 
     /// Moves the grants on a renamed table to its new name. Returns this instance if there are none.
     public RoleCatalog withGrantsMoved(Resource from, Resource to) {
         List<RoleChange> changes = new ArrayList<>();
-        for (Role role : roles().values()) {
+        for (Role role : granteesOf(from)) {
             Set<Permission> granted = role.grantedOn(from);
             if (!granted.isEmpty()) {
                 changes.add(new RoleChange.Revoke(role.name(), from, granted));

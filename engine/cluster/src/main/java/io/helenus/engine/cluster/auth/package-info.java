@@ -4,6 +4,7 @@
 /// | class | job |
 /// |---|---|
 /// | `RoleCatalog` | all roles, certificate identities and CIDR groups at one epoch; part of the cluster state |
+/// | `RoleReferences` | the catalog's reverse indexes, so that a drop visits only the grants, members and keys that it removes |
 /// | `Role` | one role with its password hash, memberships and direct grants |
 /// | `RoleChange` | one change of the catalog, as the metadata log stores it |
 /// | `Resource`, `Permission` | what a grant is about, and what it allows |

@@ -59,8 +59,8 @@ final class DependentsText {
         if (resource.existsIn(after)) {
             return;
         }
-        for (Role role : before.roles().roles().values()) {
-            for (ListedGrant grant : role.listedGrants().getOrDefault(resource, List.of())) {
+        for (Role role : before.roles().granteesOf(resource)) {
+            for (ListedGrant grant : role.listedGrantsOn(resource)) {
                 to.add(ListedGrant.statement(grant.text(), text, role.name()) + ";");
             }
         }
