@@ -175,14 +175,15 @@ public record NodeRoutes(
 
     /// By address.
     private Json clients() {
-        List<ClientInfo> clients =
+        List<Json.Members> clients =
                 node.clients().stream()
-                        .sorted(Comparator.comparing(client -> String.valueOf(client.address())))
+                        .map(NodeRoutes::client)
+                        .sorted(Comparator.comparing(client -> client.text("address")))
                         .toList();
-        return Json.object().putItems("clients", clients, NodeRoutes::client);
+        return Json.object().putItems("clients", clients, client -> client);
     }
 
-    private static Json client(ClientInfo client) {
+    private static Json.Members client(ClientInfo client) {
         Json.Members options = Json.object();
         new TreeMap<>(client.options()).forEach(options::put);
         return Json.object()

@@ -2,7 +2,6 @@ package io.helenus.engine.server.admin.routes;
 
 import io.helenus.engine.backup.BackupException;
 import io.helenus.engine.backup.BackupHeader;
-import io.helenus.engine.backup.archive.format.ClusterDefinitions;
 import io.helenus.engine.backup.archive.read.NotRestorableException;
 import io.helenus.engine.backup.objectstore.StoreLocation;
 import io.helenus.engine.backup.restore.RestoreRequest;
@@ -21,6 +20,7 @@ import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.query.restore.TableRestorer;
 import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.schema.TableTrait;
 import io.helenus.engine.server.admin.AdminException;
 import io.helenus.engine.server.admin.AdminRequest;
 import io.helenus.engine.server.admin.AdminRoute;
@@ -121,7 +121,7 @@ public record RecoveryRoutes(
     private Json status() {
         ClusterState state = cluster.state();
         List<Json> tables = new ArrayList<>();
-        for (TableSchema table : ClusterDefinitions.of(state).baseTables()) {
+        for (TableSchema table : state.schema().tablesWith(TableTrait.RESTORE)) {
             RestoreStatus status = restores.status(table.keyspace(), table.name());
             if (status != null) {
                 tables.add(
