@@ -1,13 +1,29 @@
 import com.sun.management.ThreadMXBean;
 import io.helenus.engine.Helenus;
+import jdk.jfr.Recording;
 
 /// An embedded node with all its ports, for `features.py`. It takes the arguments of `helenus server`, and executes the lines
 /// that it reads from a Unix socket beside its data directory. Each response is one line.
 ///
-/// An empty line returns the bytes that the JVM has allocated so far. Any other line is a statement for the embedded session, and
-/// returns its number of rows.
+/// An empty line returns the bytes that the JVM has allocated so far. `!record` starts a flight recording, and `!dump FILE` ends it.
+/// Any other line is a statement for the embedded session, and returns its number of rows.
 private static final ThreadMXBean THREADS =
         (ThreadMXBean) java.lang.management.ManagementFactory.getThreadMXBean();
+
+private Recording recording;
+
+private long control(String line) throws IOException {
+    if (line.equals("!record")) {
+        recording = new Recording();
+        recording.enable("jdk.ExecutionSample").withPeriod(Duration.ofMillis(1));
+        recording.enable("jdk.ObjectAllocationSample").with("throttle", "5000/s").withStackTrace();
+        recording.start();
+    } else if (line.startsWith("!dump ")) {
+        recording.dump(Path.of(line.substring("!dump ".length())));
+        recording.close();
+    }
+    return THREADS.getTotalThreadAllocatedBytes();
+}
 
 void main(String[] arguments) throws IOException {
     Path data = Path.of(arguments[2]);
@@ -30,8 +46,8 @@ void main(String[] arguments) throws IOException {
             String response;
             try {
                 long count =
-                        line.isEmpty()
-                                ? THREADS.getTotalThreadAllocatedBytes()
+                        line.isEmpty() || line.startsWith("!")
+                                ? control(line)
                                 : session.execute(line).rows().size();
                 response = Long.toString(count);
             } catch (RuntimeException e) {

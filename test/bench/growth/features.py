@@ -6,7 +6,7 @@ feature is measured at both. The cost is the CPU time and the memory of the node
 machine matters little. Exits with 1 if a feature fails, costs more than 12 times as much for ten times the
 work or more than twice as much for the same result, and is not in known-growth.txt.
 
-    test/bench/growth/features.py [--list] [--all] [PATTERN...]
+    test/bench/growth/features.py [--list] [--all] [--profile DIRECTORY] [PATTERN...]
 
 A pattern is a regular expression for the rows' names, such as '^roles/' or 'items/dynamodb/Export'.
 """
@@ -19,6 +19,7 @@ import time
 from collections import Counter
 from contextlib import ExitStack
 from dataclasses import dataclass
+from pathlib import Path
 
 from dimensions import DIMENSIONS
 from feature import Dimension, Feature, Work
@@ -27,7 +28,7 @@ from metered_node import HERE, Cost, Node, build, harness, isolate_clients
 SAME_RESULT_LIMIT, TENFOLD_LIMIT = 2, 12
 # Smaller costs count as these, because the node's background work and the meter add about as much.
 FLOOR = Cost(nanos=1_000_000, memory=64 << 10)
-ROUND_SECONDS, SLOW_SECONDS = 0.005, 0.15
+ROUND_SECONDS, SLOW_SECONDS, PROFILE_SECONDS = 0.005, 0.15, 0.5
 
 
 @dataclass
@@ -39,7 +40,7 @@ class Sample:
 @dataclass
 class Row:
     name: str
-    work: Work
+    feature: Feature
     small: Sample
     large: Sample
 
@@ -49,8 +50,9 @@ class Row:
                 max(large.memory, FLOOR.memory) / max(small.memory, FLOOR.memory))
 
     def limit(self) -> int:
-        has_grown = self.work == Work.AS_RESULT and self.large.result > 1.5 * self.small.result
-        return TENFOLD_LIMIT if has_grown or self.work == Work.TENFOLD else SAME_RESULT_LIMIT
+        work = self.feature.work
+        has_grown = work == Work.AS_RESULT and self.large.result > 1.5 * self.small.result
+        return TENFOLD_LIMIT if has_grown or work == Work.TENFOLD else SAME_RESULT_LIMIT
 
     def excess(self) -> float:
         return max(self.ratios()) / self.limit()
@@ -106,7 +108,7 @@ def run(dimension: Dimension, node: Node, pattern: re.Pattern[str], failures: li
                 if size == dimension.small:
                     small[feature] = measure(node, feature, 3, is_warm=False)
                     continue
-                row = Row(name, feature.work, small[feature], measure(node, feature, 2))
+                row = Row(name, feature, small[feature], measure(node, feature, 2))
                 if row.excess() > 1:  # perhaps because of a background task
                     row.large = least([row.large, measure(node, feature, 8)])
                 rows.append(row)
@@ -116,11 +118,23 @@ def run(dimension: Dimension, node: Node, pattern: re.Pattern[str], failures: li
     return rows
 
 
+def profile(node: Node, row: Row, directory: Path) -> None:
+    """Writes a flight recording of the row at the large size."""
+    directory.mkdir(parents=True, exist_ok=True)
+    node.embedded("!record")
+    begin = time.monotonic()
+    while time.monotonic() - begin < PROFILE_SECONDS:
+        row.feature.run(node)
+    node.embedded(f"!dump {directory.resolve() / re.sub(r'[^A-Za-z0-9]+', '-', row.name)}.jfr")
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__,
                                      formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--list", action="store_true", help="print the rows, except routes and system tables")
     parser.add_argument("--all", action="store_true", help="print every row, also without a pattern")
+    parser.add_argument("--profile", type=Path, metavar="DIRECTORY",
+                        help="write a flight recording of each row that exceeds its limit")
     parser.add_argument("patterns", nargs="*")
     options = parser.parse_args()
     pattern = re.compile("|".join(options.patterns))
@@ -145,6 +159,9 @@ def main() -> None:
                     cleanup.callback(shutil.rmtree, work / "node")
                     node = Node(cleanup, work / "node", launcher, dimension.is_secure, dimension.has_archive)
                     rows = run(dimension, node, pattern, failures)
+                    for row in rows:
+                        if options.profile and row.excess() > 1:
+                            profile(node, row, options.profile)
                 for row in sorted(rows, key=Row.excess, reverse=True):
                     is_known = any(each.fullmatch(row.name) for each in known)
                     verdict = "ok" if row.excess() <= 1 else "known" if is_known else "TOO STEEP"
