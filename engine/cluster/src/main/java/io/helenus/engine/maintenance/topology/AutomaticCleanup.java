@@ -437,13 +437,14 @@ final class AutomaticCleanup {
                 eraseDropped();
             }
             Set<String> incomplete = new HashSet<>();
+            List<IOException> failures = new ArrayList<>();
             for (ReplicationGroup group : state.schema().groups()) {
                 if (group.isSystem()
                         || !OperationChecks.hasReplicas(state.ring(), group.replication())) {
                     continue;
                 }
                 if (!isQuiet || awaitsLastStep(state, group.id())) {
-                    cleanUpPartly(state, group);
+                    failures.addAll(cleanUpPartly(state, group));
                     incomplete.add(group.id());
                 } else if (!cleanUpCompletely(state, group, scheduled)) {
                     incomplete.add(group.id());
@@ -451,6 +452,9 @@ final class AutomaticCleanup {
             }
             if (isQuiet) {
                 finish(state, scheduled, incomplete);
+            }
+            if (!failures.isEmpty()) {
+                throw failures.getFirst();
             }
         } catch (IOException | RuntimeException e) {
             if (isCurrent(scheduled) || !droppedGroups().isEmpty()) {
@@ -488,21 +492,35 @@ final class AutomaticCleanup {
         };
     }
 
-    private void cleanUpPartly(ClusterState state, ReplicationGroup group) throws IOException {
+    /// One table's failure does not stop the others, whose cleanup may free the space that it lacks.
+    ///
+    /// @return the failures
+    private List<IOException> cleanUpPartly(ClusterState state, ReplicationGroup group)
+            throws IOException {
         RangeSet due = due(group.id());
         if (due.isEmpty() && !losesMore(state, group.id())) {
-            return;
+            return List.of();
         }
+        List<IOException> failures = new ArrayList<>();
         for (TableSchema schema : group.storedTables()) {
             switch (environment.storage().lookup(schema.id())) {
-                case Lookup.Open(TableStore table) ->
+                case Lookup.Open(TableStore table) -> {
+                    try {
                         recordRemoved(
                                 table,
                                 TopologyChangeDriver.await(
                                         compactions.partialCleanup(table, allBut(due))));
+                    } catch (IOException e) {
+                        if (Thread.currentThread().isInterrupted()) {
+                            throw e;
+                        }
+                        failures.add(e);
+                    }
+                }
                 case Lookup.Ended(_), Lookup.NotYetKnown(_), Lookup.Unavailable(_) -> {}
             }
         }
+        return failures;
     }
 
     /// @return false if a table may still have foreign rows
