@@ -190,6 +190,7 @@ final class ReplicaReads implements ReplicaIndexScan.Rounds {
         waiting.await(round::isOver);
         while (hasLayoutChanged() && !round.hasCurrentReplicas()) {
             requireTime();
+            rounds++; // the rows no longer come with a Paxos promise
             round = round(round.replicas(), round.abandon());
             round.begin();
             waiting.await(round::isOver);
