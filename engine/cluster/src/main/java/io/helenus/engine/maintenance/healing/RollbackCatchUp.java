@@ -15,6 +15,7 @@ import io.helenus.engine.maintenance.streaming.TransferException;
 import io.helenus.engine.maintenance.streaming.Transfers;
 import io.helenus.engine.replication.sync.ReplicaSync;
 import io.helenus.engine.replication.sync.ReplicaSyncException;
+import io.helenus.engine.replication.sync.SourceRanges;
 import io.helenus.engine.replication.sync.SyncSession;
 import io.helenus.engine.schema.ReplicationGroup;
 import io.helenus.engine.schema.ReplicationParams;
@@ -138,7 +139,9 @@ public final class RollbackCatchUp {
         plans.forEach((id, plan) -> {
             ReplicationGroup group = Objects.requireNonNull(state.schema().group(id));
             String error =
-                    complete.containsAll(ids(group)) ? null : catchUp(group, plan, hasFoundPeers);
+                    complete.containsAll(ids(group))
+                            ? null
+                            : catchUp(state, group, plan, hasFoundPeers);
             if (error != null) {
                 errors.add("%s: %s".formatted(group, error));
             }
@@ -202,7 +205,8 @@ public final class RollbackCatchUp {
     }
 
     /// @return the error, or null
-    private @Nullable String catchUp(ReplicationGroup group, Plan plan, boolean hasFoundPeers) {
+    private @Nullable String catchUp(
+            ClusterState state, ReplicationGroup group, Plan plan, boolean hasFoundPeers) {
         String lacksSource =
                 plan.down() == null
                         ? null
@@ -240,7 +244,11 @@ public final class RollbackCatchUp {
             }
             for (TableSchema table : tables) {
                 for (Map.Entry<Set<UUID>, RangeSet> part : plan.bySources().entrySet()) {
+                    SourceRanges planned =
+                            new SourceRanges(state, group, part.getKey(), part.getValue());
+                    planned.requireKept(cluster.state());
                     pull(table, part.getValue().ranges(), part.getKey(), pace);
+                    planned.requireKept(cluster.state());
                 }
                 session.makeDurable();
                 if (lacksSource == null) {

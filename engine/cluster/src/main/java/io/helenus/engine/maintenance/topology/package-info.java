@@ -95,7 +95,8 @@
 /// | counters | shards move with the rows, and a new replica leads with a shard of its own |
 /// | change feeds | the change log moves with its table, with the sources' clocks and holds; a joiner that serves reads takes part in horizons |
 /// | views | a view and its base table switch by their own tokens, and replicas are paired only if both rows have equally many; a view build in progress is checked again after each switch |
-/// | repair state | the ranges count as streamed, not as repaired; each segment of a repair takes the current replicas, and verifies nothing if these change or are pending |
+/// | repair state | the ranges count as streamed, not as repaired; each segment of a repair takes the current replicas, verifies nothing if these change or are pending, and starts again if one loses its range |
+/// | the catch-up after a crash | it plans again if a source loses a range |
 /// | cold storage | only the stubs of whole cold files move |
 /// | backups, the archive | each node stores the ranges whose reads it serves, so a joiner takes part from its first switch; a backup pins again after a switch during its cut, up to five times in all |
 /// | restores | a node whose ranges change restores those that it has gained, so a restore may end only with the operation |

@@ -6,6 +6,7 @@
 /// | `AntiEntropyRepair` | compares all ranges of some tables on all their replicas |
 /// | `RepairTopology` | the ranges that this node shares with other replicas, and what that means for purging |
 /// | `RowExchange` | makes the rows equal whose hashes differ |
+/// | `SourceRanges` | notices that a source has lost a range, and may have deleted its rows |
 /// | `RepairPlan` | the ranges to repair, and the replicas of each |
 /// | `ReplicaSync` | compares ranges between nodes and writes the rows that a target is missing |
 /// | `SyncRanges`, `SyncPage` | the remaining key ranges, and the read of one page or its digest |

@@ -21,8 +21,11 @@ import io.helenus.engine.cluster.OperationKind;
 import io.helenus.engine.cluster.StagedChange;
 import io.helenus.engine.cluster.disk.DiskLevel;
 import io.helenus.engine.cluster.disk.DiskUsage;
+import io.helenus.engine.replication.sync.SourceRanges;
+import io.helenus.engine.schema.ReplicationGroup;
 import io.helenus.gossip.ring.Placement;
 import io.helenus.gossip.ring.RangeMovement;
+import io.helenus.gossip.ring.RangeSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -124,6 +127,25 @@ final class HandoverTest {
         finish(world);
 
         assertThat(world.states).hasSizeGreaterThan(3 * 16);
+    }
+
+    @Test
+    void rowsThatARepairReadsFromAFormerReplicaAreRefusedFromTheSwitchOn() throws Exception {
+        HandoverWorld world = world(3, 2, 500 * GIB);
+        ClusterState planned = world.state();
+        ReplicationGroup group = planned.schema().group("ks");
+        List<UUID> sources = List.of(host(1), host(2), host(3));
+        SourceRanges all = new SourceRanges(planned, group, sources, RangeSet.ALL);
+        ClusterNode node = join(world);
+        driveUntil(world, state -> state.streamingStep() != null);
+        all.requireKept(world.state());
+
+        driveUntil(world, state -> handedOver(state) > 0);
+        ClusterState now = world.state();
+        assertThatThrownBy(() -> all.requireKept(now))
+                .hasMessageContaining("has handed over token ranges");
+        RangeSet others = now.handoverOf(node).switched().complement();
+        new SourceRanges(planned, group, sources, others).requireKept(now);
     }
 
     @ParameterizedTest

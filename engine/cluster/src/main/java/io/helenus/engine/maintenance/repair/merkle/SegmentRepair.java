@@ -1,5 +1,6 @@
 package io.helenus.engine.maintenance.repair.merkle;
 
+import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.messaging.Messenger;
 import io.helenus.engine.cluster.placement.ReplicaNode;
 import io.helenus.engine.maintenance.streaming.VerificationCheck.Result;
@@ -8,13 +9,16 @@ import io.helenus.engine.replication.sync.ReplicaSync;
 import io.helenus.engine.replication.sync.ReplicaSyncException;
 import io.helenus.engine.replication.sync.ReplicaSyncException.Reason;
 import io.helenus.engine.replication.sync.RowExchange;
+import io.helenus.engine.replication.sync.SourceRanges;
 import io.helenus.engine.replication.sync.SyncRanges;
+import io.helenus.engine.schema.ReplicationGroup;
 import io.helenus.engine.storage.read.SoughtToken;
 import io.helenus.engine.storage.verification.ReplicatedRange;
 import io.helenus.engine.storage.verification.VerifiedRange;
 import io.helenus.engine.util.binary.Binary;
 import io.helenus.engine.util.throttle.Throttle;
 import io.helenus.gossip.Location;
+import io.helenus.gossip.ring.RangeSet;
 import io.helenus.gossip.ring.TokenRange;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowKeys;
@@ -28,6 +32,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -92,6 +97,7 @@ public final class SegmentRepair {
 
     private List<ReplicaNode> nodes = List.of();
     private Predicate<ReplicaNode> targets = _ -> true;
+    private @Nullable SourceRanges sourceRanges; // null if the table has been dropped
     private long nowSeconds = Long.MAX_VALUE;
     private long keptAliveAtNanos; // since the session began
     private boolean isFull;
@@ -233,6 +239,17 @@ public final class SegmentRepair {
         }
     }
 
+    private @Nullable SourceRanges sourceRanges(List<UUID> hostIds) {
+        ClusterState state = environment.topology().state();
+        ReplicationGroup group =
+                state == null ? null : state.schema().groupOf(segment.table().id());
+        if (state == null || group == null) {
+            return null;
+        }
+        List<TokenRange> tokens = segment.ranges().stream().map(ReplicatedRange::tokens).toList();
+        return new SourceRanges(state, group, hostIds, new RangeSet(tokens));
+    }
+
     /// An `OPEN` request up to its flags.
     static ByteWriter beginOpen(
             SessionClient client, UUID table, List<UUID> hostIds, List<ReplicatedRange> ranges) {
@@ -248,6 +265,7 @@ public final class SegmentRepair {
     /// @return the keys to compare, ascending
     private List<KeyRange> open(SessionClient client, List<UUID> hostIds)
             throws ReplicaSyncException {
+        sourceRanges = sourceRanges(hostIds);
         ByteWriter request = beginOpen(client, segment.table().id(), hostIds, segment.ranges());
         boolean verifiesCold = environment.topology().verifiesCold(segment.table().id());
         int flags = mode.isFull() ? RepairProtocol.READS_ALL : 0;
@@ -464,6 +482,10 @@ public final class SegmentRepair {
             RowExchange.Step step = exchange.read(targets);
             if (!mode.isPreview() && step.mutations() > 0) {
                 client.localSession().requireIntact();
+                if (sourceRanges != null) {
+                    sourceRanges.requireKept(
+                            Objects.requireNonNull(environment.topology().state()));
+                }
                 hasWritten = true;
                 exchange.write();
                 counters.bytesSent().addAndGet(step.remoteMutationBytes());
