@@ -4,7 +4,9 @@
 
 Each node has a volume of its own, filled as in density.py. One client overwrites and deletes those rows at
 ALL, or with --append adds rows. "Without the join" is then the fullest volume at the start of the phase
-plus the bytes that have been added since, which leaves out the space that compaction needs. Each node that stays also coordinates 200 QUORUM requests a second to a small table, whose latency is
+plus the bytes that have been added since, which leaves out the space that compaction needs.
+
+Each node that stays also coordinates 200 QUORUM requests a second to a small table, whose latency is
 measured as in pacing.py. The three new nodes join at once. After the cleanup, one old node and two new
 ones leave at once.
 

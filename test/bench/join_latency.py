@@ -3,7 +3,7 @@
 
 `helenus bench mixed` first finds that capacity in a closed loop, which also warms the nodes up. A second
 process then sends a third of it twice, and latency counts from each request's scheduled start. The new nodes
-start between those two runs. They have the lowest CPU priority with --nice, in place of machines of their own.
+start between those two runs. With --nice they have the lowest CPU priority, in place of their own machines.
 
 Exits with 1 if a request fails, if the join ends before the measurement, or if p99 grows over fivefold."""
 
