@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Clients' latency before and during a join, at a third of the capacity of three nodes with three replicas.
 
-`helenus bench mixed` first finds that capacity in a closed loop, which also warms the nodes up. A second
+`helenus bench mixed` first warms the nodes up, and finds that capacity in a closed loop. Another
 process then sends a third of it twice, and latency counts from each request's scheduled start. The new nodes
 start between those two runs. With --nice they have the lowest CPU priority, in place of their own machines.
 
@@ -58,7 +58,10 @@ def main() -> None:
         output = work / "results.jsonl"
         common = ["--host", addresses[0], "--replication=3", f"--rows={options.rows}", f"--output={output}",
                   f"--value-size={VALUE_BYTES}", f"--warmup={WARMUP_SECONDS}s"]
-        helenus("bench", "load", "mixed", "--duration=15s", *common)
+        helenus("bench", "load", *common)
+        # At full speed, the requests would starve the JIT compilers.
+        helenus("bench", "mixed", "--rate=1000", "--duration=30s", *common)
+        helenus("bench", "mixed", "--duration=15s", *common)
         capacity = results(output)[-1]
         describe("capacity", capacity)
         for address in addresses[:3]:
