@@ -6,7 +6,7 @@
 
   <groupId>io.helenus</groupId>
   <artifactId>helenus</artifactId>
-  <version>1.3.0</version>
+  <version>2.0.0</version>
   <packaging>pom</packaging>
   <name>Helenus</name>
   <description>A masterless wide-column database that speaks CQL.</description>

@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.helenus</groupId>
     <artifactId>helenus</artifactId>
-    <version>1.3.0</version>
+    <version>2.0.0</version>
   </parent>
   <artifactId>helenus-engine-parent</artifactId>
   <packaging>pom</packaging>

@@ -33,7 +33,7 @@
     <dependency>
       <groupId>io.helenus</groupId>
       <artifactId>helenus-junit</artifactId>
-      <version>1.3.0</version>
+      <version>2.0.0</version>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -19,7 +19,7 @@
       <dependency>
         <groupId>io.helenus</groupId>
         <artifactId>helenus-bom</artifactId>
-        <version>1.3.0</version>
+        <version>2.0.0</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>

@@ -7,7 +7,7 @@
   <!-- Without a parent: whoever imports this gets what is listed here, and nothing of how we build. -->
   <groupId>io.helenus</groupId>
   <artifactId>helenus-bom</artifactId>
-  <version>1.3.0</version>
+  <version>2.0.0</version>
   <packaging>pom</packaging>
   <name>Helenus: BOM</name>
   <description>The versions of Helenus's artifacts, and of the Netty and zstd-jni that they are built with.</description>

@@ -2,4 +2,4 @@ apiVersion: v2
 name: helenus
 description: A cluster of Helenus, a Cassandra-compatible database
 type: application
-version: 1.3.0
+version: 2.0.0

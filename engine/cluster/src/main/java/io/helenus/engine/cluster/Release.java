@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 /// @param automaticLevel the level up to which the node lets the cluster rise by itself; lower while it holds an upgrade
 public record Release(String version, int featureLevel, int automaticLevel) {
     /// This release. The version is that of the build's `pom.xml`.
-    public static final Release CURRENT = new Release("1.3.0", FeatureLevel.CURRENT);
+    public static final Release CURRENT = new Release("2.0.0", FeatureLevel.CURRENT);
 
     /// A release from before feature levels, which records the Cassandra version that it reports to drivers.
     private static final Release UNKNOWN = new Release("unknown", FeatureLevel.INITIAL);
