@@ -19,10 +19,8 @@ cd "${BASH_SOURCE[0]%/*}/../.."
 # Name, minutes and command. PEER and RESULTS stand for directories.
 tables='
 single              15  compare.sh --rounds 1 --rows 1000000 --only write,read,lone,lwt,uncached --warmup 15 --max-warmup 70 --seconds 10 --flushes 1 --peer PEER --results RESULTS
-shapes              35  shapes.sh --servers helenus,cassandra-latest,cassandra-default --rounds 5 --warmup 0.3 --cassandra-warmup 0.5 --seconds 1 --peer PEER
-shapes-three        38  shapes.sh --servers helenus,cassandra-latest --nodes 3 --rounds 5 --warmup 0.3 --cassandra-warmup 0.8 --seconds 1 --peer PEER
-applications         8  shapes.sh --file test/bench/shapes/applications.yaml --shapes app-.* --rounds 5 --warmup 0.3 --cassandra-warmup 0.5 --seconds 1 --peer PEER
-applications-three  13  shapes.sh --file test/bench/shapes/applications.yaml --shapes app-.* --nodes 3 --rounds 5 --warmup 0.3 --cassandra-warmup 0.8 --seconds 1 --peer PEER
+shapes              40  shapes.sh --servers helenus,cassandra-latest,cassandra-default --file test/bench/shapes/applications.yaml --rounds 5 --warmup 0.3 --cassandra-warmup 0.5 --seconds 1 --peer PEER
+shapes-three        45  shapes.sh --servers helenus,cassandra-latest --nodes 3 --file test/bench/shapes/applications.yaml --rounds 5 --warmup 0.3 --cassandra-warmup 0.8 --seconds 1 --peer PEER
 shapes-uncached     13  shapes.sh --cache 8 --peer PEER
 durability          12  durability.sh --peer PEER --results RESULTS
 traffic              8  traffic.sh --servers helenus,cassandra-none,cassandra-all --in-flight 32 --rounds 6 --warmup 2.5 --seconds 2 --peer PEER
@@ -64,7 +62,7 @@ repair-bootstrap    14  repair-bootstrap.sh PEER
 repair               8  repair.py
 repair-paced         5  repair.py --rows 1000000 --seconds 72 --throughput 4MiB/s
 pacing               4  pacing.py --rows 8000000 --seconds 30
-join-latency         4  join_latency.py --nice
+join-latency         5  join_latency.py
 tables              15  tables.py
 floor                1  floor.sh
 start                1  ../../.ci/measure-start 3
