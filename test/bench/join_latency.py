@@ -15,7 +15,8 @@ import sys
 from pathlib import Path
 from typing import Any
 
-from nodes import LAUNCHER, STEP_SECONDS, admin, harness, has_joined, helenus, workspace
+from nodes import (LAUNCHER, STEP_SECONDS, admin, cpu_nanos, cpu_seconds, harness, has_joined, helenus,
+                   workspace)
 
 GROWTH_MAX = 5
 WARMUP_SECONDS = 15
@@ -25,6 +26,17 @@ VALUE_BYTES = 200
 def results(file: Path) -> list[Any]:
     text = file.read_text() if file.exists() else ""
     return [json.loads(line) for line in text.splitlines(keepends=True) if line.endswith("\n")]
+
+
+def machine_ticks() -> tuple[int, int]:
+    """The busy and the total time of all cores."""
+    ticks = [int(each) for each in Path("/proc/stat").read_text().split()[1:9]]
+    return sum(ticks) - ticks[3] - ticks[4], sum(ticks)
+
+
+def print_busy_share(since: tuple[int, int]) -> None:
+    busy, total = machine_ticks()
+    print(f"         the cores were {(busy - since[0]) / (total - since[1]):.0%} busy", flush=True)
 
 
 def describe(label: str, result: Any) -> None:
@@ -71,13 +83,19 @@ def main() -> None:
             [LAUNCHER, "bench", "mixed", "mixed", f"--rate={capacity['ops_per_s'] // 3}",
              f"--duration={options.seconds}s", *common], stdout=subprocess.DEVNULL))
         stack.callback(paced.kill)
+        ticks = machine_ticks()
         harness.wait_until("the first run", lambda: results(output) or paced.poll(), STEP_SECONDS)
         describe("before", results(output)[0])
-        for address in addresses[3:]:
-            spawn(address, *(["nice", "-n19"] if options.nice else []))
+        print_busy_share(ticks)
+        ticks, prefix = machine_ticks(), ["nice", "-n19"] if options.nice else []
+        joiners = [spawn(address, *prefix).process.pid for address in addresses[3:]]
         paced.wait()
         before, during = results(output)
         describe("joining", during)
+        print_busy_share(ticks)
+        seconds = cpu_seconds(joiners)
+        print(f"the new nodes took {seconds:.0f} CPU seconds, "
+              f"{seconds - sum(cpu_nanos(joiners).values()) / 1e9:.0f} of them in their JIT compilers")
         print("p99 of each second:", *(f"{each['p99_ms']:.0f}" for each in during["intervals"]))
         if any(has_joined(address) for address in addresses[3:]):
             sys.exit("The join ended before the measurement")
