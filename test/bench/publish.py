@@ -98,6 +98,29 @@ SHAPES = {
     "trace-search": "Jaeger: newest 20 of ten buckets",
     "points-read": "KairosDB: 120 points",
 }
+APPLICATIONS = {
+    "app-thingsboard-write": "ThingsBoard: save a telemetry value",
+    "app-thingsboard-read": "ThingsBoard: the latest 100 values",
+    "app-james-write": "Apache James: add a message",
+    "app-james-read": "Apache James: the flags of 50 messages",
+    "app-janusgraph-write": "JanusGraph: add an edge to two vertices",
+    "app-janusgraph-read": "JanusGraph: ten edges",
+    "app-cortex-write": "Cortex: save a chunk",
+    "app-cortex-read": "Cortex: ten series of a label",
+    "app-newts-write": "Newts: five samples, unprepared",
+    "app-newts-read": "Newts: an hour of samples",
+    "app-wire-write": "Wire: queue a notification",
+    "app-wire-read": "Wire: six notifications",
+    "app-feast-write": "Feast: save a feature",
+    "app-feast-read": "Feast: twelve features",
+    "app-conductor-write": "Conductor: save a task",
+    "app-conductor-read": "Conductor: a workflow with its tasks",
+    "app-reaper-write": "Reaper: lock three replicas",
+    "app-reaper-read": "Reaper: a segment",
+    "app-killrvideo-write": "KillrVideo: count a playback",
+    "app-killrvideo-read": "KillrVideo: the latest ten comments",
+}
+ALL_SHAPES = SHAPES | APPLICATIONS
 CHARTED = ("write", "read", "paced-write", "paced-read", "entity-read", "batch-unlogged-20", "sai-one")
 TRAFFIC = {"write-point": "write a metric point", "write-json": "write 1 KB of JSON",
            "read-100": "read 100 rows"}
@@ -142,12 +165,12 @@ def cpu(result: Results) -> str:
     return number(result["micros"]) + ("" if result["warm"] else "†")
 
 
-def compared(results: Results, setup: str) -> list[Results]:
+def compared(results: Results, setup: str, names: dict[str, str] = ALL_SHAPES) -> list[Results]:
     """The shapes that Cassandra has served. It has no change feeds, and may fail at others."""
     shapes = {name: servers for name, servers in results[setup].items() if len(servers) > 1}
-    if unnamed := shapes.keys() - SHAPES.keys():
+    if unnamed := shapes.keys() - ALL_SHAPES.keys():
         sys.exit(f"SHAPES lacks {', '.join(unnamed)}")
-    return list(shapes.values())
+    return [servers for name, servers in shapes.items() if name in names]
 
 
 def run(results: Results) -> str:
@@ -155,15 +178,15 @@ def run(results: Results) -> str:
             " {cores} cores ({processor}) and {gibibytes} GiB.".format(**results["run"]))
 
 
-def summary(results: Results) -> str:
+def summary(results: Results, names: dict[str, str] = ALL_SHAPES) -> str:
     rows = []
     for setup, label in SETUPS.items():
-        ratios = [ratio(servers) for servers in compared(results, setup)]
+        ratios = [ratio(servers) for servers in compared(results, setup, names)]
         rows.append([label, f"{statistics.median(ratios):.1f}", f"{min(ratios):.1f}"])
     return table(["Cassandra's CPU per request, divided by Helenus's", "median", "worst"], rows)
 
 
-def shapes(results: Results) -> str:
+def shapes(results: Results, names: dict[str, str] = SHAPES) -> str:
     def cells(servers: Results) -> list[str]:
         if len(servers) == 1:
             return [cpu(servers["helenus"]), "failed", ""]
@@ -172,7 +195,7 @@ def shapes(results: Results) -> str:
     header = ["CPU per request, µs", "Helenus, one node", "Cassandra", "ratio",
               "Helenus, three nodes", "Cassandra", "ratio"]
     return table(header, ([label, *(cell for setup in SETUPS for cell in cells(results[setup][name]))]
-                          for name, label in SHAPES.items()))
+                          for name, label in names.items()))
 
 
 def warm_medians(results: Results) -> str:
@@ -189,8 +212,8 @@ def medians_by_kind(results: Results) -> str:
         ratios = ([ratio(servers) for servers in each if len(servers) > 1] for each in by_setup)
         return [f"{len(names)} {label}", *(f"{statistics.median(each):.1f}" for each in ratios)]
 
-    writes = [name for name in SHAPES if WRITE.search(name)]
-    reads = [name for name in SHAPES if name not in writes]
+    writes = [name for name in ALL_SHAPES if WRITE.search(name)]
+    reads = [name for name in ALL_SHAPES if name not in writes]
     return table(["median ratio", *SETUPS.values()], [row("writes", writes), row("reads", reads)])
 
 
@@ -320,6 +343,8 @@ def headlines(results: Results) -> str:
 
 PARTS: dict[str, Callable[[Results], str]] = {
     "run": run, "summary": summary, "shapes": shapes, "warm-medians": warm_medians,
+    "applications": lambda results: shapes(results, APPLICATIONS),
+    "applications-summary": lambda results: summary(results, APPLICATIONS),
     "medians-by-kind": medians_by_kind, "traffic": traffic, "windows": windows, "texts": texts,
     "density": density, "cluster": cluster, "savings": savings, "cluster-parts": cluster_parts,
     "headlines": headlines, "latency": latency, "start": start,
