@@ -2,12 +2,15 @@ package io.helenus.tools;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.helenus.engine.cluster.Release;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class MainTest {
+    private static final String VERSION = "Helenus " + Release.CURRENT.version() + " (Java ";
+
     private final Console console = new Console();
 
     /// @param out a part of what is printed on standard output; empty if it must be silent
@@ -20,8 +23,8 @@ class MainTest {
                 new Call(List.of("--help"), 0, usage, ""),
                 new Call(List.of("help", "server"), 0, "Usage: helenus server [OPTION]...", ""),
                 new Call(List.of("quickstart", "-h"), 0, "Usage: helenus quickstart", ""),
-                new Call(List.of("version"), 0, "Helenus 1.", ""),
-                new Call(List.of("--version"), 0, "Helenus 1.", ""),
+                new Call(List.of("version"), 0, VERSION, ""),
+                new Call(List.of("--version"), 0, VERSION, ""),
                 new Call(List.of(), 2, "", usage),
                 new Call(List.of("serve"), 2, "", "unknown command 'serve'"),
                 new Call(List.of("version", "x"), 2, "", "unexpected argument 'x'"),
