@@ -71,7 +71,7 @@
     <lz4.version>1.17.1</lz4.version>
     <zstd.version>1.6.0-3</zstd.version>
     <caffeine.version>3.3.1</caffeine.version>
-    <pcollections.version>5.0.0</pcollections.version>
+    <pcollections.version>6.0.0</pcollections.version>
     <jvector.version>4.0.2</jvector.version>
     <jline.version>4.7.1</jline.version>
     <java-driver.version>4.19.4</java-driver.version>
