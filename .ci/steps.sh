@@ -3,7 +3,7 @@
 
 # A commit that has passed all-checks. The step checks takes longer with each file that differs from it, so move it on
 # after a run of all-checks. After a change of a checker or its flags, run all-checks.
-checked_commit=1117ccc56
+checked_commit=c3efe8d14
 
 all_stages() {
   stage quickstart 'prerequisites lint site'
