@@ -100,16 +100,21 @@ class ConnectionTest {
     static void listen() throws IOException {
         port = Reserved.port();
         for (Map.Entry<String, String> host : HOSTS.entrySet()) {
-            ServerSocket listener = new ServerSocket();
-            listener.bind(new InetSocketAddress(host.getValue(), port));
-            LISTENERS.add(listener);
-            Thread.ofVirtual().start(() -> record(listener, host.getKey()));
+            listenAs(host.getKey(), new InetSocketAddress(host.getValue(), port));
         }
+        listenAs("another node", new InetSocketAddress(HOSTS.get("named"), 7000));
         Files.createDirectory(directory.resolve(".helenus"));
         writeCqlshrc(".helenus/cqlshrc", NETWORK + "4", port);
         writeCqlshrc("named", NETWORK + "3", port);
         Files.writeString(directory.resolve("in.csv"), "id\n1\n");
         Files.writeString(directory.resolve("1.sst"), "");
+    }
+
+    private static void listenAs(String name, InetSocketAddress address) throws IOException {
+        ServerSocket listener = new ServerSocket();
+        listener.bind(address);
+        LISTENERS.add(listener);
+        Thread.ofVirtual().start(() -> record(listener, name));
     }
 
     private static void record(ServerSocket listener, String name) {

@@ -3,6 +3,7 @@ package io.helenus.tools.command.bulk;
 import io.helenus.shell.ClientSecurity;
 import io.helenus.shell.options.ShellOptions.InvalidOptionException;
 import io.helenus.tools.lib.cli.Usage;
+import io.helenus.tools.lib.client.CqlContact;
 import io.helenus.tools.lib.client.HostAddress;
 import io.helenus.tools.lib.client.LoginOptions;
 import io.helenus.tools.lib.client.PortProbe;
@@ -89,6 +90,9 @@ final class NodeOptions {
         if (HostAddress.hasPort(host == null ? login.defaultHost() : host)) {
             return Optional.of(address(usage))
                     .filter(given -> PortProbe.greet(given) != PortProbe.Listener.OTHER);
+        }
+        if (cql.getPort() != CqlContact.DEFAULT_PORT) {
+            return Optional.empty(); // another node of that host may have the default ports
         }
         return Optional.of(new InetSocketAddress(cql.getAddress(), STORAGE_PORT))
                 .filter(usual ->
