@@ -213,7 +213,7 @@ with workspace() as (work, cleanup):
     *nodes, taken_back, added, replacement = [Server(cleanup, work, str(first_address + i)) for i in range(7)]
     for started in [launch(each) for each in nodes]:
         started.ready()
-    helenus("bench", "load", "--host", first_address, "--consistency", "ALL", *ROWS)
+    helenus("bench", "load", "--host", first_address, "--consistency", "ALL", "--concurrency=8", *ROWS)
     assert "is in progress" in nodetool("pausehandover", code=1)
     clients = SteadyClients(cleanup, work, nodes[0], (*DRIVERS, NODE_REBUILDING))
     say("four nodes are loaded")
