@@ -5,6 +5,8 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 // @ts-expect-error: the package has no types
 import Provider from 'oidc-provider';
+// @ts-expect-error: the package has no types
+import { createMemoryAdapter } from 'oidc-provider/lib/adapters/memory_adapter.js';
 
 export const CLIENT_ID = 'helenus';
 export const CONFIDENTIAL = { client_id: 'confidential', client_secret: 'only: for this test' };
@@ -22,6 +24,8 @@ export class IdentityProvider {
   #server = createServer((request, response) => this.#handle?.(request, response));
   /** @type {import('node:http').RequestListener | undefined} */
   #handle;
+  /** Outlasts the package's providers, each of which would have a store of its own. */
+  #adapter = createMemoryAdapter();
   #host;
   #redirects;
   #groups;
@@ -51,6 +55,7 @@ export class IdentityProvider {
   replaceKey() {
     const key = generateKeyPairSync('rsa', { modulusLength: 2048 }).privateKey.export({ format: 'jwk' });
     const provider = new Provider(this.issuer, {
+      adapter: this.#adapter,
       clients: [
         {
           client_id: CLIENT_ID,
