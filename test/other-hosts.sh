@@ -66,7 +66,7 @@ END
   prints 'UN  fd00:' "$helenus" node --host ::1 --port 7191 status
   prints '' "$helenus" node --host ::1 --port 7192 flush
   stop_node 'node 1'
-  prints stored "$helenus" shell fd00::2 -e 'SELECT v FROM k.t'
+  prints stored "$helenus" shell fd00::2 --consistency ONE -e 'SELECT v FROM k.t'
   stop_node 'node 2'
   if grep -E 'ERROR|instead of Zstandard' "$work"/node*/logs/helenus.log; then fail 'A node logged errors'; fi
 }
