@@ -32,7 +32,7 @@
 #
 # Exits with 1 if a request to Helenus fails or returns the wrong number of rows, or if the first server misses a target:
 #
-#   against Cassandra     no ratio below 2.5; without --shapes, a median of at least 8
+#   against Cassandra     no ratio below 2.5; without --shapes, a median of at least 9 on one node, or 8 on several
 #   against the baseline  no shape costs over 1.05 times as much
 #   with --queue          the last tenth of the jobs costs at most 1.5 times the first
 set -euo pipefail

@@ -21,7 +21,8 @@ import picocli.CommandLine.Parameters;
 @SuppressWarnings({"FieldCanBeFinal", "FieldCanBeLocal"}) // picocli sets them
 final class ShapesBench implements Callable<Integer> {
     private static final double CASSANDRA_RATIO_MIN = 2.5;
-    private static final double MEDIAN_MIN = 8;
+    private static final double MEDIAN_MIN = 9;
+    private static final double REPLICATED_MEDIAN_MIN = 8;
     private static final double BASELINE_RATIO_MIN = 1 / 1.05;
     private static final double QUEUE_GROWTH_MAX = 1.5;
 
@@ -198,8 +199,9 @@ final class ShapesBench implements Callable<Integer> {
         if (ratios.worst() < (other.isCassandra() ? CASSANDRA_RATIO_MIN : BASELINE_RATIO_MIN)) {
             failures.add(ratios.worstShape() + " misses its target against " + other.name);
         }
-        if (other.isCassandra() && pattern == null && ratios.median() < MEDIAN_MIN) {
-            failures.add("the median ratio is below " + MEDIAN_MIN);
+        double medianMin = other.hosts.size() == 1 ? MEDIAN_MIN : REPLICATED_MEDIAN_MIN;
+        if (other.isCassandra() && pattern == null && ratios.median() < medianMin) {
+            failures.add("the median ratio is below " + medianMin);
         }
     }
 }
