@@ -67,7 +67,8 @@ def exchange(connection: socket.socket, request: Any) -> Any:
         protocol.read_stringlist(body)
     response = protocol.ProtocolHandler.decode_message(VERSION, {}, 0, 0, opcode, body.read(), None, None)
     if isinstance(response, protocol.ErrorMessage):
-        if "the automatic snapshot failed" in response.message:  # a paused node still counts as up
+        # A paused node still counts as up. Any other failure of the snapshot is a violation.
+        if "automatic snapshot failed" in response.message and "did not respond in time" in response.message:
             raise Failed("unavailable", response.message)
         assert response.code in TRANSIENT, (connection.getpeername(), getattr(request, "query", ""), response)
         raise Failed(TRANSIENT[response.code], response.message)
