@@ -557,15 +557,20 @@ SELECT intval, toJson(intval) FROM a WHERE k = 0;
 | : <empty>, 'null'
 INSERT INTO a (k, intval) VALUES (0, fromJson('5 6'));
 | done
+@ ! 1400 execution of 'system.fromjson[text]' failed: Could not decode JSON string '5 6': not valid JSON: expected nothing more at character 3
 SELECT intval, toJson(intval) FROM a WHERE k = 0;
 | intval int, system.tojson(intval) text
 | : 5, '5'
+@ intval int, system.tojson(intval) text
+@ : <empty>, 'null'
 INSERT INTO a (k, intval) VALUES (0, fromJson('5abc'));
 | ! 1400 execution of 'system.fromjson[text]' failed: Could not decode JSON string '5abc': com.fasterxml.jackson.core.JsonParseException: Unexpected character ('a' (code 97)): Expected space separating root-level values\n at [Source: REDACTED (`StreamReadFeature.INCLUDE_SOURCE_IN_LOCATION` disabled); line: 1, column: 2]
 @ ! 1400 execution of 'system.fromjson[text]' failed: Could not decode JSON string '5abc': not valid JSON: syntax error near character 2
 SELECT intval, toJson(intval) FROM a WHERE k = 0;
 | intval int, system.tojson(intval) text
 | : 5, '5'
+@ intval int, system.tojson(intval) text
+@ : <empty>, 'null'
 INSERT INTO a (k, smallintval) VALUES (0, fromJson('32767'));
 | done
 SELECT smallintval, toJson(smallintval) FROM a WHERE k = 0;
@@ -2155,6 +2160,7 @@ INSERT INTO b JSON '{"p": "10", "c": "g", "v": "7"}';
 | done
 INSERT INTO b JSON '{"p": 10, "c": "h"} trailing';
 | done
+@ ! 2200 Could not decode JSON string as a map: not valid JSON: syntax error near character 21. (String was: {"p": 10, "c": "h"} trailing)
 INSERT INTO b JSON '{"p": 10, "c": "i", "v": 1, "v": 2}';
 | done
 INSERT INTO b JSON '{"\"p\"": 10, "\"c\"": "j"}';
@@ -2192,6 +2198,17 @@ SELECT JSON * FROM b WHERE p = 10;
 | : '{"p": 10, "c": "j", "s": null, "\"Case\"": null, "v": null, "w": null, "with \"quote\"": null}'
 | : '{"p": 10, "c": "l", "s": null, "\"Case\"": null, "v": null, "w": [5], "with \"quote\"": null}'
 | : '{"p": 10, "c": "n", "s": null, "\"Case\"": null, "v": null, "w": null, "with \"quote\"": null}'
+@ [json] text
+@ : '{"p": 10, "c": "", "s": null, "\"Case\"": null, "v": null, "w": null, "with \"quote\"": null}'
+@ : '{"p": 10, "c": "a", "s": null, "\"Case\"": null, "v": null, "w": null, "with \"quote\"": null}'
+@ : '{"p": 10, "c": "b", "s": null, "\"Case\"": "x", "v": 1, "w": [1, 2], "with \"quote\"": null}'
+@ : '{"p": 10, "c": "c", "s": null, "\"Case\"": null, "v": 5, "w": null, "with \"quote\"": null}'
+@ : '{"p": 10, "c": "e", "s": null, "\"Case\"": null, "v": null, "w": null, "with \"quote\"": null}'
+@ : '{"p": 10, "c": "g", "s": null, "\"Case\"": null, "v": 7, "w": null, "with \"quote\"": null}'
+@ : '{"p": 10, "c": "i", "s": null, "\"Case\"": null, "v": 2, "w": null, "with \"quote\"": null}'
+@ : '{"p": 10, "c": "j", "s": null, "\"Case\"": null, "v": null, "w": null, "with \"quote\"": null}'
+@ : '{"p": 10, "c": "l", "s": null, "\"Case\"": null, "v": null, "w": [5], "with \"quote\"": null}'
+@ : '{"p": 10, "c": "n", "s": null, "\"Case\"": null, "v": null, "w": null, "with \"quote\"": null}'
 INSERT INTO b JSON '{"p": 11, "c": "a", "v": 1, "w": [1], "s": 5}';
 | done
 INSERT INTO b JSON '{"p": 11, "c": "a", "\"Case\"": "x"}' DEFAULT UNSET;

@@ -25,7 +25,7 @@ final class ScanPlan {
 
     private record Operator(String type, String json) {
         Json.Members parse() {
-            return (Json.Members) Json.parseFirst(json);
+            return (Json.Members) Json.parseLenient(json);
         }
     }
 

@@ -18,7 +18,7 @@ public sealed interface Json {
     /// A whole number.
     record Whole(long value) implements Json {}
 
-    /// A number as it is written, because a `long` or `double` may not hold it; only [#parseFirst] makes them.
+    /// A number as it is written, because a `long` or `double` may not hold it; only [#parseLenient] makes them.
     record Large(String digits) implements Json {}
 
     /// Any other number; finite.
@@ -176,15 +176,15 @@ public sealed interface Json {
         return JsonTreeReader.read(text, false, null);
     }
 
-    /// The value with which a text begins, as lenient as applications are used to: what follows it is ignored,
-    /// of members with one name the last counts, and whole numbers may have a thousand digits.
+    /// Parses an application's JSON: of members with one name the last counts, and numbers keep their digits. A whole
+    /// number may have a thousand.
     ///
     /// @throws IllegalArgumentException that says where it is no JSON
-    static Json parseFirst(String text) {
+    static Json parseLenient(String text) {
         return JsonTreeReader.read(text, true, null);
     }
 
-    /// Like [#parseFirst], but passes the members of an object to a consumer, in their order and with repetitions.
+    /// Like [#parseLenient], but passes the members of an object to a consumer, in their order and with repetitions.
     ///
     /// @return null if the value is an object
     static @Nullable Json parseMembers(String text, BiConsumer<String, Json> consumer) {

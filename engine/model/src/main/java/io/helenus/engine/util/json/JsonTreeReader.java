@@ -57,7 +57,7 @@ final class JsonTreeReader {
             }
             JsonTreeReader reader = new JsonTreeReader(in, isLenient);
             Json value = reader.value(0, consumer);
-            if (!isLenient && in.nextToken() != null) {
+            if (in.nextToken() != null) {
                 throw new IllegalArgumentException(reader.expected("nothing more"));
             }
             return value;

@@ -79,30 +79,43 @@ class JsonTest {
             quoteCharacter = '`',
             value = {
                 "{\"a\":1,\"a\":2} | {\"a\":2}",
-                "{\"a\":1}} x | {\"a\":1}",
-                "\"a\"b | \"a\"",
-                "12 x | 12",
-                "null x | null",
+                "` [1]\t` | [1]",
                 "[-9223372036854775808,9223372036854775808] | [-9223372036854775808,9223372036854775808]",
                 "[1e999,1e-999,0.12345678901234567890] | [1e999,1e-999,0.12345678901234567890]",
             })
     void rowsAreReadLeniently(String text, String written) {
-        assertThat(Json.parseFirst(text).text()).isEqualTo(written);
+        assertThat(Json.parseLenient(text).text()).isEqualTo(written);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {
+                "{\"a\":1} {\"a\":2} | expected nothing more at character 9",
+                "{\"a\":1},{\"a\":2} | syntax error near character 8",
+                "{\"a\":1}} | syntax error near character 8",
+                "12 5 | expected nothing more at character 4",
+            })
+    void textAfterARowIsRefused(String text, String problem) {
+        assertThatThrownBy(() -> Json.parseLenient(text)).hasMessageEndingWith(problem);
+        assertThatThrownBy(() -> Json.parseMembers(text, (_, _) -> {}))
+                .hasMessageEndingWith(problem);
     }
 
     /// Jackson's defaults allow 50,000 characters in a name, and 1,000 in a number.
     @Test
     void longNamesAndFractionsAreAccepted() {
         String text = "{\"%s\":0.%s}".formatted("n".repeat(60_000), "1".repeat(2_000));
-        assertThat(Json.parseFirst(text).text()).isEqualTo(text);
+        assertThat(Json.parseLenient(text).text()).isEqualTo(text);
     }
 
     @Test
     void aWholeNumberHasAtMostAThousandDigits() {
         String digits = "9".repeat(1_000);
-        assertThat(Json.parseFirst(digits)).isEqualTo(new Json.Large(digits));
-        assertThat(Json.parseFirst("-" + digits)).isEqualTo(new Json.Large("-" + digits));
-        assertThatThrownBy(() -> Json.parseFirst(digits + "9"))
+        assertThat(Json.parseLenient(digits)).isEqualTo(new Json.Large(digits));
+        assertThat(Json.parseLenient("-" + digits)).isEqualTo(new Json.Large("-" + digits));
+        assertThatThrownBy(() -> Json.parseLenient(digits + "9"))
                 .isInstanceOf(JsonLimitException.class);
     }
 

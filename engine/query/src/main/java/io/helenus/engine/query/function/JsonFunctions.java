@@ -75,7 +75,7 @@ final class JsonFunctions {
             String text = value.text();
             try {
                 JsonReader reader = new JsonReader(evaluation::timestampMillis);
-                out.set(reader.read(returnType, Json.parseFirst(text)));
+                out.set(reader.read(returnType, Json.parseLenient(text)));
             } catch (InvalidValueException e) {
                 throw failure(String.valueOf(e.getMessage()));
             } catch (IllegalArgumentException e) {

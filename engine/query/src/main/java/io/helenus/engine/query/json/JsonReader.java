@@ -251,7 +251,7 @@ public final class JsonReader {
             return json;
         }
         try {
-            return Json.parseFirst(text);
+            return Json.parseLenient(text);
         } catch (IllegalArgumentException e) {
             throw new InvalidValueException("Error decoding JSON string: " + e.getMessage(), e);
         }

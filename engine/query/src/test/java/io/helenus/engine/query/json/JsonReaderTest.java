@@ -31,10 +31,10 @@ class JsonReaderTest {
             })
     void aNumberIsStoredLikeItsLiteral(String number) {
         for (NativeType type : List.of(NativeType.DOUBLE, NativeType.FLOAT)) {
-            assertThat(reader.read(type, Json.parseFirst(number)))
+            assertThat(reader.read(type, Json.parseLenient(number)))
                     .isEqualTo(type.parseLiteral(LiteralKind.FLOAT, number));
         }
-        assertThat(ByteBuffer.wrap(reader.read(NativeType.FLOAT, Json.parseFirst(number))).getInt())
+        assertThat(ByteBuffer.wrap(reader.read(NativeType.FLOAT, Json.parseLenient(number))).getInt())
                 .isEqualTo(Float.floatToIntBits(Float.parseFloat(number)));
     }
 
