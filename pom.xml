@@ -85,6 +85,8 @@
     <jackson.version>2.23.1</jackson.version>
     <jna.version>5.19.1</jna.version>
     <aws-sdk.version>2.61.10</aws-sdk.version>
+    <httpclient.version>5.6.6</httpclient.version>
+    <httpcore.version>5.4.4</httpcore.version>
     <bcrypt.version>0.10.2</bcrypt.version>
     <ion.version>1.12.3</ion.version>
     <fastcsv.version>4.4.1</fastcsv.version>
@@ -97,6 +99,7 @@
     <fastexcel.version>0.20.2</fastexcel.version>
     <duckdb.version>2.0.1.0</duckdb.version>
     <bouncycastle.version>1.87</bouncycastle.version>
+    <!-- The latest WebJar. CVE-2024-21489 needs untrusted keys in a chart's options, and the console's are constants. -->
     <uplot.version>1.6.30</uplot.version>
     <jspecify.version>1.0.1</jspecify.version>
 
@@ -392,6 +395,17 @@
         <groupId>software.amazon.awssdk</groupId>
         <artifactId>apache5-client</artifactId>
         <version>${aws-sdk.version}</version>
+      </dependency>
+      <dependency>
+        <!-- Later patch releases than the AWS SDK requires. -->
+        <groupId>org.apache.httpcomponents.client5</groupId>
+        <artifactId>httpclient5</artifactId>
+        <version>${httpclient.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.httpcomponents.core5</groupId>
+        <artifactId>httpcore5</artifactId>
+        <version>${httpcore.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.hardwood</groupId>
