@@ -260,10 +260,13 @@ step_backup() { test/cluster/backup.py s3; }
 step upgrade 1500 'a held upgrade from release 1.3 under load: rolled back, repeated and finalized'
 step_upgrade() { test/cluster/upgrade.sh --first-address 127.0.213.1; }
 
+extended_step upgrade-secured 1500 'the same with the passwords and TLS of release 1.3'
+step_upgrade_secured() { test/cluster/upgrade.sh --access secured; }
+
 extended_step mixed-streaming 900 'a join, a replacement and a decommission among nodes of release 1.3'
 step_mixed_streaming() { test/cluster/mixed_streaming.py; }
 
-step secure-switch 1200 "the manual's steps upgrade and close an open cluster of release 1.3 under load"
+extended_step secure-switch 1200 "the manual's steps upgrade and close an open cluster of release 1.3 under load"
 step_secure_switch() { test/cluster/secure.sh; }
 
 extended_step passwords 600 'a password rotation under load, access key times and revoked certificates on three nodes'

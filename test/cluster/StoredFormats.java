@@ -8,11 +8,14 @@ import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.metadata.Node;
 import io.helenus.engine.util.json.Json;
+import io.helenus.shell.ClientSecurity;
 import io.helenus.tools.lib.admin.AdminClient;
 import io.helenus.tools.lib.admin.AdminFailure;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /// Makes the new release store each kind of file during a held upgrade, and checks that the old release reads them: flushed and
@@ -23,6 +26,9 @@ final class StoredFormats {
     private static final int BATCH_ROWS = 250;
     private static final int WINDOWS = 3;
     private static final int TAGS = 7;
+
+    /// Names the login and the CA of a secured cluster, which would refuse the unsigned requests of [StoredItems].
+    private static final Optional<Path> CQLSHRC = Optional.ofNullable(System.getProperty("cqlshrc")).map(Path::of);
 
     private final CqlSession session;
     private final List<Node> nodes;
@@ -36,7 +42,9 @@ final class StoredFormats {
 
     /// All nodes run the new release.
     void write() {
-        new StoredItems(host(nodes.getFirst())).write();
+        if (CQLSHRC.isEmpty()) {
+            new StoredItems(host(nodes.getFirst())).write();
+        }
         session.execute("CREATE KEYSPACE held WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3}");
         create("tiered", "'SizeTieredCompactionStrategy'");
         create("leveled", "'LeveledCompactionStrategy', 'purge_within_seconds': 86400");
@@ -77,7 +85,9 @@ final class StoredFormats {
         UpgradeLoad.await("the restore ends", () -> !restoreStatus().equals("running"));
         UpgradeLoad.expect("the restore", "completed", restoreStatus());
         verify(nodes.getFirst(), "restored", 1);
-        new StoredItems(host(nodes.getLast())).verify();
+        if (CQLSHRC.isEmpty()) {
+            new StoredItems(host(nodes.getLast())).verify();
+        }
     }
 
     private String restoreStatus() {
@@ -163,7 +173,8 @@ final class StoredFormats {
     }
 
     private static AdminClient admin(Node node) {
-        return new AdminClient(host(node), 7199, 90_000);
+        ClientSecurity security = CQLSHRC.map(file -> ClientSecurity.read(file, host(node))).orElse(ClientSecurity.NONE);
+        return new AdminClient(host(node), 7199, 90_000, security);
     }
 
     private static String host(Node node) {

@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # Sourced by the scripts that restart nodes one at a time under the load of UpgradeLoad.java. They set
-# first_address.
+# first_address, and may set security to a directory of "helenus security init".
 
 # shellcheck source=test/cluster/harness.sh
 . "${BASH_SOURCE[0]%/*}/harness.sh"
@@ -19,8 +19,9 @@ use_nodes() { # count
 
 # The timeouts leave room for a cold JVM on a busy machine; each step prints its slowest request.
 launch() { # node number, checkout, further options
-  local address=${nodes[$1]}
-  helenus=$2/tools/bin/helenus launch_node "$1" --address "$address" --seeds "${nodes[0]},${nodes[1]}" \
+  local address=${nodes[$1]} config=()
+  [ -z "${security:-}" ] || config=(--config "$security/$address.yaml")
+  helenus=$2/tools/bin/helenus launch_node "$1" "${config[@]}" --address "$address" --seeds "${nodes[0]},${nodes[1]}" \
     --dc dc1 --rack rack1 --set endpoint_snitch=GossipingPropertyFileSnitch --set "admin_address=$address" \
     --set write_request_timeout=10s --set counter_write_request_timeout=10s --set read_request_timeout=10s \
     --set cas_contention_timeout=9s "${@:3}"
@@ -44,7 +45,6 @@ restart() { # node number, what is true of it afterwards, checkout, further opti
 }
 
 # Starts the load on the first three nodes.
-# shellcheck disable=SC2120 # the options are optional
 start_load() { # JVM options
   rm -f "$work/steps" "$work/replies"
   mkfifo "$work/steps" "$work/replies"

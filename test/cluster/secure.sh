@@ -3,21 +3,13 @@
 # The three nodes begin open, on release 1.3, in a network namespace. Exits with 1 if a request fails, a write is lost, or
 # the cluster is not closed afterwards.
 set -euo pipefail
-first_address=10.23.0.1
-if [ -z "${OLD_CHECKOUT:-}" ]; then
-  "${BASH_SOURCE[0]%/*}/../../tools/bin/helenus" version >&2 # builds need the real network
-  OLD_CHECKOUT=$("${BASH_SOURCE[0]%/*}/release.sh" 1.3)
-  export OLD_CHECKOUT PATH=$PATH:/usr/sbin:/sbin
-  exec unshare --map-root-user --net "$0"
-fi
+old=$("${BASH_SOURCE[0]%/*}/release.sh" 1.3)
+# shellcheck source=test/cluster/namespace.sh
+. "${BASH_SOURCE[0]%/*}/namespace.sh"
 cd "${BASH_SOURCE[0]%/*}"
 # shellcheck source=test/cluster/rolling.sh
 . ./rolling.sh
 use_nodes 4 # the last one is never admitted
-ip link set lo up
-for node in "${nodes[@]}"; do
-  ip address add "$node/24" dev lo
-done
 cd "$work"
 PATH=$root/tools/bin:$PATH
 
@@ -58,7 +50,7 @@ upgrade_is_refused() { # text of the refusal
 }
 
 for i in 0 1 2; do
-  launch "$i" "$OLD_CHECKOUT"
+  launch "$i" "$old"
 done
 for i in 0 1 2; do
   await_ready "$i"
@@ -66,7 +58,7 @@ done
 stop_node 2
 upgrade_is_refused HELENUS_SUPERUSER_PASSWORD
 HELENUS_SUPERUSER_PASSWORD=$PASSWORD upgrade_is_refused HELENUS_CLUSTER_SECRET
-launch 2 "$OLD_CHECKOUT"
+launch 2 "$old"
 await_ready 2
 
 driver=-Ddatastax-java-driver.advanced.auth-provider
@@ -83,6 +75,6 @@ refused 'A client without credentials' 'Connection error' env -u HELENUS_PASSWOR
 refused 'A wrong password' 'incorrect' cqlsh -u app -p wrong -e 'DESCRIBE KEYSPACES'
 refused 'A statement without permission' 'Unauthorized' cqlsh -u app -p "$APP_PASSWORD" -e 'CREATE ROLE intruder'
 SSL_CERTFILE=$work/2/ca.pem cqlsh --ssl -u app -p "$APP_PASSWORD" -e 'SELECT v FROM up.lwt' >/dev/null
-launch 3 "$OLD_CHECKOUT"
+launch 3 "$old"
 await_output 3 'it requires TLS' "$work/3/logs/helenus.log"
 echo "The cluster is closed, after $SECONDS s"

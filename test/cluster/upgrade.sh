@@ -6,35 +6,55 @@
 # The level is held: all nodes upgrade, write what StoredFormats.java lists, and roll back. The old release must return
 # all rows, from each replica and from the archive. Then the nodes upgrade again, and are finalized.
 #
-#   test/cluster/upgrade.sh [--old DIRECTORY] [--first-address IP]
+#   test/cluster/upgrade.sh [--old DIRECTORY] [--first-address IP] [--access open|secured]
 #
-# DIRECTORY is a built checkout of that release; without one, release.sh builds it.
+# DIRECTORY is a built checkout of that release; without one, release.sh builds it. A secured cluster has the passwords,
+# permissions and TLS of the old release's "security init", and runs beyond loopback, in a network namespace.
 set -euo pipefail
-released=1.3 level=9 old='' first_address=127.0.0.1
+arguments=("$@") released=1.3 level=9 old='' first_address=127.0.0.1 access=open
 while [ $# -gt 0 ]; do
   [ $# -ge 2 ] || { echo "Option $1 needs a value" >&2; exit 2; }
   case $1 in
     --old) old=$(cd "$2" && pwd -P) ;;
     --first-address) first_address=$2 ;;
+    --access) access=$2 ;;
     *) echo "Unknown option $1" >&2; exit 2 ;;
   esac
   shift 2
 done
+[[ $access = open || $access = secured ]] || { echo "--access is open or secured, not $access" >&2; exit 2; }
+[ -n "$old" ] || old=$("${BASH_SOURCE[0]%/*}/release.sh" "$released")
+if [ "$access" = secured ]; then
+  # shellcheck source=test/cluster/namespace.sh
+  . "${BASH_SOURCE[0]%/*}/namespace.sh" "${arguments[@]}"
+fi
 cd "${BASH_SOURCE[0]%/*}"
 # shellcheck source=test/cluster/rolling.sh
 . ./rolling.sh
 
 settings=(--set "backup_location=file://$work/store" --set archive_upload_interval=1s --set dynamodb_port=8000)
 hold=(--set "hold_feature_level=$level")
-[ -n "$old" ] || old=$(./release.sh "$released")
+load_options=() tool_options=()
 use_nodes 4 # the last one never joins
+
+secure_as_the_old_release() {
+  local password=Super-Secret-27-$RANDOM driver=-Ddatastax-java-driver.advanced cqlshrc=$work/cqlshrc
+  security=$work/security
+  "$old/tools/bin/helenus" security init --dir "$security" --hosts "$(IFS=, && echo "${nodes[*]}")" >/dev/null
+  export HELENUS_SUPERUSER_PASSWORD=$password
+  tool_options=(--cqlshrc "$cqlshrc")
+  (umask 077 && sed "/^username/a password = $password" "$security/cqlshrc" >"$cqlshrc")
+  keytool -importcert -noprompt -file "$security/ca.pem" -keystore "$work/trust.p12" -storepass "$password"
+  load_options=("-Dcqlshrc=$cqlshrc" "$driver.auth-provider."{class=PlainTextAuthProvider,username=cassandra,"password=$password"}
+    "$driver.ssl-engine-factory."{class=DefaultSslEngineFactory,"truststore-path=$work/trust.p12","truststore-password=$password"})
+}
 
 restart_as() { # node number, checkout, its name, further options
   restart "$1" "runs the $3 release" "$2" "${settings[@]}" "${@:4}"
 }
 
 nodetool() { # node number, command
-  "$root/tools/bin/nodetool" -h "${nodes[$1]}" "${@:2}"
+  "$root/tools/bin/nodetool" "${tool_options[@]}" -h "${nodes[$1]}" "${@:2}"
 }
 
 # Like restart_as, without waiting for the load's progress and DDL.
@@ -80,7 +100,11 @@ hold_and_roll_back() {
   step 'stored the old release has read what the new one stored'
 }
 
-roll_back_single_node
+if [ "$access" = secured ]; then
+  secure_as_the_old_release
+else
+  roll_back_single_node
+fi
 
 for i in 0 1 2; do
   launch "$i" "$old" "${settings[@]}"
@@ -89,7 +113,7 @@ for i in 0 1 2; do
   await_ready "$i"
 done
 
-start_load
+start_load "${load_options[@]}"
 step 'up all nodes run the old release'
 
 hold_and_roll_back
