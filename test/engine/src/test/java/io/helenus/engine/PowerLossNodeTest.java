@@ -442,7 +442,9 @@ class PowerLossNodeTest {
                 assertThat(snapshot.createdAt()).as("time of %s", snapshot).isNotNull();
                 assertThat(names(snapshot.directory()))
                         .contains("manifest", "manifest.json", "schema.cql");
-                if (!snapshot.tag().matches("(dropped|truncated)-.*")) {
+                if (snapshot.tag().equals("auto-snapshot-trial")) { // of an interrupted removal
+                    assertThat(snapshot.expiresAt()).isEqualTo(snapshot.createdAt());
+                } else if (!snapshot.tag().matches("(dropped|truncated)-.*")) {
                     found.put("snapshot/" + snapshot.tag(), "");
                 }
             }

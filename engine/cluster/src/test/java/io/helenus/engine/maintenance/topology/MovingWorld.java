@@ -73,10 +73,11 @@ public final class MovingWorld {
             int what = nodes.size() <= Math.min(factor, 2) ? 0 : random.nextInt(3);
             if (what == 0) {
                 join();
+            } else if (what == 1 && factor > 1) {
+                dead.add(some.endpoint());
+                UUID coordinator = nodes.get(some.equals(nodes.getFirst()) ? 1 : 0).hostId();
+                take(() -> MembershipChange.remove(some.hostId(), coordinator));
             } else {
-                if (what == 1 && factor > 1) {
-                    dead.add(some.endpoint());
-                }
                 take(() -> MembershipChange.leave(some.hostId()));
             }
         }
