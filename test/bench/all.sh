@@ -4,8 +4,8 @@
 #   test/bench/all.sh list
 #   test/bench/all.sh [--results DIR] [--peer DIR] all|published|TABLE... [-- OPTION...]
 #
-# "list" prints each table's expected minutes on two cores, and its command. "published" selects the tables of
-# the pages in this folder, and "all" every table. Options after -- are added to each command.
+# "list" prints each table's expected minutes on two cores, and its command. "published" selects the tables behind
+# the project's README and the overview in this folder, and "all" every table. Options after -- are added to each command.
 #
 # A table appends its output to DIR/TABLE.log, and keeps result files and HTML reports in DIR/TABLE/TIME. DIR/runs.tsv
 # records the commit, duration and exit code of each run. A table that has passed is skipped, so the same command resumes
@@ -87,7 +87,7 @@ names() { awk 'NF {print $1}' <<<"$tables"; }
 while [ $# -gt 0 ] && [ "$1" != -- ]; do
   case $1 in
     list) sed '/^$/d' <<<"$tables"; exit ;;
-    published) chosen+=(start shapes shapes-three traffic tail closed-windows old-data-bytes) ;;
+    published) chosen+=(start shapes shapes-three durability traffic tail closed-windows old-data-bytes) ;;
     all) mapfile -t -O ${#chosen[@]} chosen < <(names) ;;
     *)
       grep -qxF -- "$1" <(names) || { echo "Unknown table $1; try '$0 list'" >&2; exit 2; }

@@ -62,7 +62,7 @@ def only_build(directory: Path) -> str:
     """Returns the measured commit. Commits between the tables may change anything but the product."""
     with (directory / "runs.tsv").open(encoding="utf-8") as file:
         commits = {run["table"]: run["commit"] for run in csv.DictReader(file, delimiter="\t")}
-    for table in READERS:
+    for table in (*READERS, "durability"):
         if table not in commits:
             sys.exit(f"{directory} has no run of {table}; run all.sh published")
         if commits[table].endswith("-dirty"):

@@ -9,8 +9,8 @@
 #                           three      CPU on three nodes at QUORUM
 #                           latency    latency and hot partitions on one node
 #                           slow-sync  the same, with every sync delayed to --sync-micros (2000) by slow-sync.c
-#   --servers NAME,...    as in shapes.sh, for every part. By default helenus; for CPU also helenus-periodic, baseline
-#                         and cassandra; and on one node also cassandra-batch
+#   --servers NAME,...    as in shapes.sh, for every part. By default helenus; for CPU also cassandra and
+#                         cassandra-batch; and on one node also helenus-periodic and baseline
 #   --shapes REGEX        only those of a part's shapes whose whole name matches; a part without any is skipped
 #   --baseline RELEASE    a release (1.3), a commit or a built checkout
 #   --results DIR         keeps each part's rounds, and replaces those of the parts that run (default: target/durability)
@@ -45,11 +45,11 @@ measure() { # part, default servers, shapes, default rounds and warm-ups, option
     failed=1
 }
 
-compared=helenus,helenus-periodic,baseline,cassandra
+compared=helenus,cassandra,cassandra-batch
 waiting='lone-write steady-write steady-write-compacting counter-1 counter-1000 view-1 view-1000'
 for part in ${parts//,/ }; do
   case $part in
-    one) measure one "$compared,cassandra-batch" 'write-128 write paced-write blob100k-write lwt read' '5 0.3 1' --heap 2G ;;
+    one) measure one "$compared,helenus-periodic,baseline" 'write-128 write paced-write blob100k-write lwt read' '5 0.3 1' --heap 2G ;;
     three) measure three "$compared" 'write-128 write batch-logged-3 counter lwt read' '6 1.5 6' --nodes 3 --heap 1G ;;
     latency) measure latency helenus "$waiting" '10 1 1' --heap 2G ;;
     slow-sync)

@@ -1,7 +1,8 @@
 #!/usr/bin/env python3
 """Generates the figures of the project's README.md and of the pages in this folder from results.json.
 
-    publish.py DIR        first replaces results.json by the results of "all.sh --results DIR published"
+    publish.py DIR        first replaces results.json and durability.json by the results of
+                          "all.sh --results DIR published"
     publish.py --durability DIR
                           first replaces durability.json by the results of "durability.sh --results DIR"
     publish.py            only generates the figures
@@ -320,6 +321,19 @@ def durable(part: Callable[[Results], str]) -> Callable[[Results], str]:
     return lambda _: part(durability_results())
 
 
+def durable_writes(measured: Results) -> str:
+    def row(part: str, label: str) -> list[str]:
+        ours, *theirs = (measured[part]["write"][name]["micros"]
+                         for name in ("helenus", "cassandra", "cassandra-batch"))
+        return [label, f"**{number(ours)}**",
+                *(f"{number(each)} ({number(each / ours)} times)" for each in theirs)]
+
+    return table(["server CPU for a small write, µs", "Helenus, on disk",
+                  "Cassandra's default, not yet on disk", "Cassandra, on disk"],
+                 (row(part, label) for part, label in zip(durability.CPU_PARTS, SETUPS.values())
+                  if "cassandra-batch" in measured[part]["write"]))
+
+
 def headlines(results: Results) -> str:
     synced = [servers["cassandra"]["micros"] / servers["helenus"]["micros"]
               for part in durability.CPU_PARTS for shape, servers in durability_results()[part].items()
@@ -348,7 +362,7 @@ PARTS: dict[str, Callable[[Results], str]] = {
     "medians-by-kind": medians_by_kind, "traffic": traffic, "windows": windows, "texts": texts,
     "density": density, "cluster": cluster, "savings": savings, "cluster-parts": cluster_parts,
     "headlines": headlines, "latency": latency, "start": start,
-    "durable-cpu": durable(durability.cpu_table),
+    "durable-writes": durable(durable_writes), "durable-cpu": durable(durability.cpu_table),
     "durable-device": durable(durability.device_table), "durable-latency": durable(durability.latency_table),
 }
 
@@ -375,6 +389,7 @@ def main() -> None:
     stored = HERE / "results.json"
     if options.directory:
         stored.write_text(json.dumps(collect(options.directory), indent=1) + "\n", encoding="utf-8")
+        options.durability = max((options.directory / "durability").iterdir())  # the latest
     if options.durability:
         if not (measured := durability.summarize(options.durability)):
             sys.exit(f"{options.durability} has no results of durability.sh")
