@@ -8,7 +8,7 @@ final class BackupBugs {
             List.of(
                     KnownBug.of(
                             "merging an older backup revives truncated rows",
-                            4237,
+                            5_000_480_052L,
                             "batches truncate archive cluster-loss",
                             "backup/restore/RestoreAdmission.java",
                             "earlier.source().moment().isAfter(source.moment())",
@@ -25,7 +25,7 @@ final class BackupBugs {
                             "false"),
                     KnownBug.of(
                             "hints of a dropped table reach the restored one",
-                            10793,
+                            5_000_346_647L,
                             "restore long-outage !no-hints !short-hint-window !short-grace",
                             "schema/ddl/RestoreDdl.java",
                             "context.newId(schema, null)",
@@ -49,7 +49,7 @@ final class BackupBugs {
                             "if (master == null || request.length > 0) {"),
                     KnownBug.of(
                             "an unmounted location takes objects",
-                            189,
+                            5_000_002_174L,
                             "unmounted-store move-cold",
                             "backup/location/LocationGuard.java",
                             "marker.isDirectoryEmpty() ? whyUnmounted() : null",

@@ -33,7 +33,7 @@ final class ContentionBugs {
                             ""),
                     KnownBug.of(
                             "a statement that has waited sees an expired cell",
-                            6_000_011_139L,
+                            5_000_005_113L,
                             HOT + "slow-paxos !clock-skew !clock-step",
                             BATCH,
                             "next.now = next.nowSeconds(snapshot);",
@@ -47,21 +47,21 @@ final class ContentionBugs {
                             ""),
                     KnownBug.of(
                             "a serial read of several rounds is not validated",
-                            6_000_000_521L,
+                            5_000_005_463L,
                             HOT + "thread-stalls",
                             "replication/transaction/OptimisticRead.java",
                             "rows.areOfOneRound()",
                             "members.size() == 1"),
                     KnownBug.of(
                             "a proposal omits its predecessor",
-                            6_000_012_294L,
+                            5_000_027_467L,
                             HOT + "lost-commits hot-transactions no-hints !mode-change",
                             CHAIN,
                             "all.addAll(each.mutations())",
                             "all.containsAll(each.mutations())"),
                     KnownBug.of(
                             "cached rows outlive a refusal",
-                            6_000_000_646L,
+                            5_000_001_228L,
                             HOT + "slow-paxos hot-transactions !mode-change",
                             CHAIN,
                             "home.request.isResumed() ? taken : null",
@@ -74,7 +74,7 @@ final class ContentionBugs {
                             ""),
                     KnownBug.of(
                             "a failed condition is reported before the decision",
-                            10854,
+                            5_000_001_228L,
                             HOT + "slow-paxos",
                             "replication/transaction/SerialStatement.java",
                             "account.run(evaluation);",

@@ -31,7 +31,7 @@ final class DynamoBugs {
                             "isExpiry)) { return at.next();"),
                     KnownBug.of(
                             "a global table waits for the other regions",
-                            8_000_009_346L,
+                            8_000_010_126L,
                             "dynamodb-global region-cut",
                             "dynamodb/item/ActionTransaction.java",
                             "isRegional ? ConsistencyLevel.LOCAL_QUORUM",
@@ -52,7 +52,7 @@ final class DynamoBugs {
                             "!statement.isRegional && !statement.transaction.knowsLatestTimestamp()"),
                     KnownBug.of(
                             "a global table changes its scope in one step",
-                            8_000_013_895L,
+                            8_000_024_182L,
                             "dynamodb-global scope-change",
                             "schema/options/DecisionScope.java",
                             "return regional ? REGION : LEAVING_REGION;",

@@ -12,7 +12,7 @@ final class FeedBugs {
             List.of(
                     KnownBug.of(
                             "a write is in neither the snapshot nor the feed",
-                            6_000_000_153L,
+                            5_000_000_198L,
                             "enable-feed",
                             "query/changefeed/ChangeQueries.java",
                             "reader.fence(plan.base(), request.consistency, horizon);",

@@ -8,7 +8,7 @@ public final class HealthBugs {
             List.of(
                     KnownBug.of(
                             "a stop permit ignores a full replica",
-                            3047,
+                            5_000_002_555L,
                             "lasting-full-disk three-replicas !spare-nodes",
                             "maintenance/availability/StopPermits.java",
                             "requireQuorums(state, check, Capability.TAKE_WRITES);",

@@ -14,7 +14,7 @@ public final class LookupBugs {
     public static final KnownBug LATER_SCHEMA =
             KnownBug.of(
                     "a write is logged before its schema",
-                    7_000_001_404L,
+                    5_000_000_279L,
                     "metadata-lag three-replicas",
                     "storage/write/SchemaGate.java",
                     "return schemaEpoch <= durableEpoch;",

@@ -8,7 +8,7 @@ final class RecoveryBugs {
             List.of(
                     KnownBug.of(
                             "a counter shard continues after a power loss",
-                            240111,
+                            5_000_769_011L,
                             "counters power-loss !synced-commit-log no-hints three-replicas !procedure !plain !batches !lwt !transactions !serialfeed !object-store",
                             "replication/replica/IncrementResolver.java",
                             "clock.shards.shardOf(table, reader.token())",

@@ -13,7 +13,7 @@ final class RepairBugs {
             List.of(
                     KnownBug.of(
                             "compaction purges unverified tombstones",
-                            103443,
+                            5_000_031_424L,
                             OLD_TOMBSTONES + " no-hints",
                             "compaction/merge/Purge.java",
                             "verified.verifiedBefore(RowKeys.token(key, keyOffset))",
@@ -27,7 +27,7 @@ final class RepairBugs {
                             "return new Arrivals(List.of(new Entry(0, 0)));"),
                     KnownBug.of(
                             "a read does not ask for old tombstones",
-                            100449,
+                            5_000_369_016L,
                             OLD_TOMBSTONES + " !auto-repair final-read-repair",
                             "replication/read/ReplicaReads.java",
                             "!result.request().grace().isEndless()",

@@ -20,7 +20,7 @@ final class ReplicationBugs {
                             "case QUORUM, SERIAL -> Math.max(1, total / 2);"),
                     KnownBug.of(
                             "a write is acknowledged while its sync runs",
-                            5_000_001_144L,
+                            5_000_015_252L,
                             "plain power-loss synced-commit-log one-replica",
                             "storage/PendingRecord.java",
                             "log.commitLog().whenDurable(position, this);",
@@ -30,14 +30,14 @@ final class ReplicationBugs {
                             "|| true"),
                     KnownBug.of(
                             "an acknowledgement counts twice",
-                            6_000_011_087L,
+                            5_000_000_424L,
                             DIVERGENT + " hot-rows",
                             "replication/write/WriteRound.java",
                             "acknowledgements++;",
                             "acknowledgements += 2;"),
                     KnownBug.of(
                             "a replica omits rows that differ from the hash",
-                            6_000_019_416L,
+                            5_000_000_424L,
                             DIVERGENT + " hot-rows",
                             "replication/replica/ConditionalResponses.java",
                             "hash == coordinatorHash",
@@ -58,7 +58,7 @@ final class ReplicationBugs {
                             "if (isWhole || rows >= rowsMax) {"),
                     KnownBug.of(
                             "the merge passes the end of a short read",
-                            102746,
+                            5_000_436_201L,
                             DIVERGENT + " hot-rows many-deletions",
                             "replication/read/ReplicaReadMerger.java",
                             "end == null || current.precedes(",
@@ -81,14 +81,14 @@ final class ReplicationBugs {
                             "if (known.found.size() > all.found.size()) {"),
                     KnownBug.of(
                             "a read does not wait for its read repair",
-                            100049,
+                            5_000_012_835L,
                             DIVERGENT + " hot-rows",
                             "replication/read/BlockingReadRepair.java",
                             "awaitShares(); if (stored() < required) {",
                             "if (required < 0) {"),
                     KnownBug.of(
                             "some failed writes leave no hint",
-                            6_000_001_653L,
+                            5_000_002_213L,
                             NO_OUTAGE
                                     + " plain three-replicas lossy-writes !no-hints !short-hint-window !short-grace",
                             "replication/write/WriteRound.java",
@@ -170,7 +170,7 @@ final class ReplicationBugs {
                             "failure.reason() != RequestFailure.Reason.UNREACHABLE && failure.reason() != RequestFailure.Reason.CONNECTION_LOST ||"),
                     KnownBug.of(
                             "writes fail when the forwarder of a remote data centre stops",
-                            6_000_165_894L,
+                            5_000_332_499L,
                             NO_OUTAGE
                                     + " plain data-centres three-replicas pause !lossy-writes !lost-messages !late-messages",
                             "cluster/messaging/ForwardedRequest.java",

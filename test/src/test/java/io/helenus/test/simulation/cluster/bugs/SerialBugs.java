@@ -18,7 +18,7 @@ final class SerialBugs {
             List.of(
                     KnownBug.of(
                             "a Paxos promise is not stored",
-                            6_000_002_516L,
+                            5_000_001_608L,
                             ContentionBugs.HOT + "slow-paxos",
                             ACCEPTOR,
                             "if (!answer.isGranted()) {",
@@ -60,28 +60,28 @@ final class SerialBugs {
                             "before != null"),
                     KnownBug.of(
                             "a transaction's commit ignores the fence",
-                            6_000_000_597L,
+                            5_000_000_906L,
                             "transactions stop-proposer" + ALONE,
                             ATTEMPT,
                             "state.fence() >= id.number()",
                             "false"),
                     KnownBug.of(
                             "a transaction's commit overwrites a lock on its home",
-                            6_000_000_051L,
+                            5_000_000_011L,
                             "transactions" + ALONE,
                             ATTEMPT,
                             "isRepeated(home, state) || state.holder() != null",
                             "isRepeated(home, state)"),
                     KnownBug.of(
                             "a commit does not use the ballot that its home has promised",
-                            6_000_000_177L,
+                            5_000_000_415L,
                             "transactions" + ALONE,
                             REQUEST,
                             "proposer.resume(ballot.ballot())",
                             "proposer.resume(ballot.ballot().successor() == null ? ballot.ballot() : paxos.ballots().after(ballot.ballot()))"),
                     KnownBug.of(
                             "a successor ballot is not adjacent",
-                            5594,
+                            5_000_027_392L,
                             "transactions stop-proposer" + ALONE,
                             REQUEST,
                             "proposer.resume(ballot.ballot())",
@@ -116,7 +116,7 @@ final class SerialBugs {
                             ""),
                     KnownBug.of(
                             "DROP KEYSPACE leaves a transaction partial",
-                            6_000_000_748L,
+                            5_000_024_019L,
                             "transactions drop-keyspace stop-proposer !data-centres !truncate !drop"
                                     + ALONE,
                             "replication/transaction/AttemptPlan.java",

@@ -36,7 +36,7 @@ final class SiblingBugs {
                             "id = 7;"),
                     KnownBug.of(
                             "the leader overlooks its own live versions",
-                            6_000_000_537L,
+                            5_000_000_999L,
                             "siblings lost-messages",
                             "replication/siblings/write/SiblingLeader.java",
                             "dot.actor() == actor.id ?",

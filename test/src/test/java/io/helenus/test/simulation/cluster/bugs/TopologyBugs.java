@@ -38,7 +38,7 @@ final class TopologyBugs {
                             "boolean _ = end.complete(null);"),
                     KnownBug.of(
                             "nothing is streamed to new replicas of a keyspace",
-                            113894,
+                            5_000_137_516L,
                             DIVERGENT + " three-replicas replication",
                             "cluster/RelocationChange.java",
                             "if (!isUnaltered(relocation))",
@@ -48,7 +48,7 @@ final class TopologyBugs {
                             "return Objects.equals(moved, layout(state)) || moved == null ? advance()"),
                     KnownBug.of(
                             "a node moves without streaming",
-                            103634,
+                            5_000_028_011L,
                             "batches one-replica spare-nodes move",
                             "cluster/MoveChange.java",
                             "layout != null && layout.isStillOf(state)",

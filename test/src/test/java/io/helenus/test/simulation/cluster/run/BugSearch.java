@@ -5,7 +5,6 @@ import io.helenus.test.simulation.cluster.Plan;
 import io.helenus.test.simulation.cluster.Scenario;
 import io.helenus.test.simulation.cluster.Violation;
 import io.helenus.test.simulation.cluster.bugs.KnownBug;
-import io.helenus.test.simulation.cluster.model.ExtendedDraws;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Locale;
@@ -62,10 +61,7 @@ final class BugSearch {
         }
         long start = System.nanoTime();
         // Lower seeds may not draw what it needs.
-        long first =
-                bug.seed() < ExtendedDraws.FIRST_TABLE_REPLICATION_SEED
-                        ? Plan.FIRST_MIXED_SEED
-                        : bug.seed() + 1;
+        long first = Math.max(Plan.FIRST_MIXED_SEED, bug.seed() + 1);
         Seeds seeds = new Seeds(options, bug.needs(), _ -> true, first);
         bug.inject(shared.path(), true);
         for (int attempt = 1; !hasEnded(bug); attempt++) {
