@@ -15,7 +15,7 @@ all_stages() {
   # start in the order of this file. Steps without deadlines use the CPU time in which those with real nodes wait.
   local exclusive='example manual nine-nodes packages old-cpu' name with_nodes=
   local computing='slow-simulation checks simulation slow-leaves large-simulation sweep fresh-simulation whole-sweep injected-bugs'
-  local early='previous-release upgrade' # in the order of this file, the upgrade would run alone at the end
+  local early='previous-release upgrade' # the other upgrades would wait for this build
   for name in "${steps[@]:?}"; do
     [[ " $exclusive $early $computing start " == *" $name "* ]] || with_nodes+=" $name"
   done
@@ -187,7 +187,7 @@ step_lint() {
   test/bench/publish.py --check
 }
 
-step previous-release 1200 'builds release 1.3, unless it is cached'
+extended_step previous-release 1200 'builds release 1.3, unless it is cached'
 step_previous_release() { test/cluster/release.sh 1.3; }
 
 extended_step example 1200 'mvn install and the packages; two separate Maven projects that use the artifacts'
@@ -257,7 +257,7 @@ step_compression() { short_lived test/cluster/compression.sh 127.0.48.1; }
 extended_step backup 1200 'backups to S3, restored into two nodes and into five'
 step_backup() { test/cluster/backup.py s3; }
 
-step upgrade 1500 'a held upgrade from release 1.3 under load: rolled back, repeated and finalized'
+extended_step upgrade 1500 'a held upgrade from release 1.3 under load: rolled back, repeated and finalized'
 step_upgrade() { test/cluster/upgrade.sh --first-address 127.0.213.1; }
 
 extended_step upgrade-secured 1500 'the same with the passwords and TLS of release 1.3'

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Runs an embedded node, the extension's node and the bulk writer in a JVM that has the defaults of another host.
-@Tag("ci")
+@Tag("extended")
 class ForeignHostTest {
     private static final String TABLE = "CREATE TABLE k.t (k int PRIMARY KEY, v text, b text)";
     private static final String ENCRYPTION = "transparent_data_encryption_options.";

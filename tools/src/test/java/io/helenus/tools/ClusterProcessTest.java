@@ -136,6 +136,7 @@ class ClusterProcessTest {
                 .contains("The cluster is up: ");
     }
 
+    @Tag("extended")
     @Test
     @Execution(ExecutionMode.CONCURRENT)
     void nodesAreStartedKilledPausedAndStopped() throws InterruptedException {
@@ -169,6 +170,7 @@ class ClusterProcessTest {
         assertThat(succeed("start")).contains("The cluster is up: 3 nodes");
     }
 
+    @Tag("extended")
     @Test
     @Execution(ExecutionMode.CONCURRENT)
     void aNodeThatWasDecommissionedStaysStopped() {

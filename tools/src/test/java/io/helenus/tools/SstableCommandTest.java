@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("ci")
 class SstableCommandTest {
     private static final int ROWS = 1_000;
 
@@ -350,7 +351,6 @@ class SstableCommandTest {
 
     /// Wherever the damage is, and whatever range deletions it cuts through.
     @Test
-    @Tag("ci")
     void whatIsScrubbedIsSound(@TempDir Path other) throws IOException {
         Path sound = manyDeletions(other);
         var _ = console.run("sstable", "dump", "--json", sound.toString());

@@ -45,7 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Counts the files that operations visit and the bytes that they write, on nodes with two numbers of SSTables.
 /// `test/cluster/many_files.py` has the full size.
-@Tag("ci")
+@Tag("extended")
 class ManyFilesTest {
     private static final int FILES = 256;
     private static final int GROWTH = 4;

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A node with a quarter of the usual heap, and clients that ask for more than that: it lives, serves
 /// others meanwhile, and ends when it is told to. `neighbours.sh` tries the same for longer, and measures.
-@Tag("ci")
+@Tag("extended")
 final class GreedyClientsTest {
     private static final int ROWS = 4_000;
     private static final int ROW_BYTES = 8_000;

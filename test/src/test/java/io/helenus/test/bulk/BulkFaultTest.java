@@ -240,6 +240,7 @@ final class BulkFaultTest {
         assertThat(own.files("ks", table)).noneMatch(name -> name.endsWith(".tmp"));
     }
 
+    @Tag("extended")
     @Test
     void anExportIsKilled() throws Exception {
         create(node, "exported");

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Concurrent clients of three nodes with 16 event loops each, while memtables flush and commit log segments switch.
 @Timeout(600)
-@Tag("ci")
+@Tag("extended")
 final class ManyEventLoopsTest {
     private static final int NODES = 3;
     private static final int LOOPS = 16;

@@ -15,11 +15,13 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Every batch gives all rows of a partition, its static column too, the same new value. A reader must
 /// never see two values, whichever way it reads.
+@Tag("ci")
 final class IsolationTest {
     private static final boolean THOROUGH = Boolean.getBoolean("helenus.thorough");
     private static final int BATCHES = THOROUGH ? 400_000 : 20_000;

@@ -14,10 +14,12 @@ import java.util.Random;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Which tables get dictionary compression for their old data, and with which blocks.
+@Tag("ci")
 class OldDataTest {
     private static final int ROWS = 2_000;
     private static final int PARTITIONS = 20;

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Part of a node's directory is gone, or is from another day or another node: the node says so and
 /// changes nothing, and with the right parts it has all rows.
+@Tag("ci")
 class DirectoryPartsTest {
     private static final int ROWS = 20; // of which half are in SSTables
 

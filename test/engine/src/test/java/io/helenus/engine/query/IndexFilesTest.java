@@ -12,10 +12,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// An index whose files are missing, or damaged, is made anew beside the running node, and answers nothing before.
+@Tag("ci")
 class IndexFilesTest {
     @TempDir Path directory;
 

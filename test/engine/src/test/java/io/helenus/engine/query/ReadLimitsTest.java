@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// Reads that scan or return too much. Counts and texts are those of an Apache Cassandra 5.0.6 that was
 /// asked the same with `tombstone_warn_threshold: 0`.
+@Tag("ci")
 class ReadLimitsTest {
     private static final String WARN_ALWAYS = "tombstone_warn_threshold";
 

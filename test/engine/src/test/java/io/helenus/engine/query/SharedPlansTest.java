@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Compares a node that shares the plans of unprepared statements with one that does not.
+@Tag("ci")
 class SharedPlansTest {
     private static final Pattern HOLE = Pattern.compile("#(\\w)");
 
@@ -260,7 +261,6 @@ class SharedPlansTest {
     }
 
     @Test
-    @Tag("ci")
     void respondsAsWithoutSharing() {
         Random random = new Random(1);
         for (int i = 0; i < Integer.getInteger("helenus.statements", 2_000); i++) {
@@ -300,7 +300,6 @@ class SharedPlansTest {
     }
 
     @Test
-    @Tag("ci")
     void parsesFewWritesOfVaryingColumnsAndBatches() {
         Random random = new Random(4);
         int parsed = 0;

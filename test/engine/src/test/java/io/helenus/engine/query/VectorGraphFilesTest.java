@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A large file of vectors gets its graph beside the running node, also if that was ended before, or the graph is
 /// damaged; queries are answered meanwhile. Takes some seconds, as small files have none.
-@Tag("ci")
+@Tag("extended")
 class VectorGraphFilesTest {
     private static final int ROWS = 20_500;
 

@@ -86,6 +86,7 @@ class BulkCopyFollowTest extends CopyFixture {
                 "INSERT INTO $.a (p, c, k, v) VALUES (1, 1, 1, 7) USING TIMESTAMP 100");
     }
 
+    @Tag("extended")
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

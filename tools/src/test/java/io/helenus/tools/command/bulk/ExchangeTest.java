@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Every importer reads every type from every exporter without loss. `-Dhelenus.seed=N` draws other values.
-@Tag("ci")
+@Tag("extended")
 class ExchangeTest {
     private static final long SEED = Long.getLong("helenus.seed", 1);
     private static final String KEYSPACE =

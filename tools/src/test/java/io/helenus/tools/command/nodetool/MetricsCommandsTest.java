@@ -13,11 +13,13 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
 /// What an operator sees of a node in this process. Titles are those that Cassandra's nodetool prints.
+@Tag("ci")
 final class MetricsCommandsTest {
     private static final int READS = 40;
 

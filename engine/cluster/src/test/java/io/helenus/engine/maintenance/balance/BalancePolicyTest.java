@@ -176,7 +176,7 @@ final class BalancePolicyTest {
     }
 
     @Test
-    @Tag("ci")
+    @Tag("extended")
     void twoHundredNodesMoveDataOnlyForSustainedLoadOnARange() {
         create(200, 1, 0);
         int sustained = BalancePolicy.SUSTAINED_CHECKS;

@@ -34,7 +34,9 @@ class JsonReaderTest {
             assertThat(reader.read(type, Json.parseLenient(number)))
                     .isEqualTo(type.parseLiteral(LiteralKind.FLOAT, number));
         }
-        assertThat(ByteBuffer.wrap(reader.read(NativeType.FLOAT, Json.parseLenient(number))).getInt())
+        assertThat(
+                        ByteBuffer.wrap(reader.read(NativeType.FLOAT, Json.parseLenient(number)))
+                                .getInt())
                 .isEqualTo(Float.floatToIntBits(Float.parseFloat(number)));
     }
 

@@ -41,6 +41,7 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -48,6 +49,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Finds every way into a running node, tries each without credentials, and compares what stopped it with `guards.txt`.
 /// A new port, route, operation, opcode or verb fails until that file lists it, and one that is open needs a reason there.
+@Tag("ci")
 @EnabledOnOs(OS.LINUX)
 final class GuardsTest {
     private static final String OPEN = "open";

@@ -27,11 +27,13 @@ import java.util.stream.Collectors;
 import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Which roles see partition keys in the admin API, on three nodes. `watcher` has only SELECT on ALL MBEANS, `analyst` also has
 /// SELECT on the table, and `reader` also has UNMASK.
+@Tag("ci")
 final class AdminPartitionKeysTest {
     private static final String KEY = "planted-4711";
     private static final byte[] BYTES = KEY.getBytes(UTF_8);

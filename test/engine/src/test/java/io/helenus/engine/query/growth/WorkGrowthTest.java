@@ -58,6 +58,7 @@ final class WorkGrowthTest {
     }
 
     /// Writes wait for all replicas, so that none works during the next sample. View updates cannot be waited for.
+    @Tag("extended")
     @Test
     void quorum(@TempDir Path directory) throws IOException {
         Layout layout =

@@ -106,6 +106,7 @@ final class FreshVectorsTest {
         }
     }
 
+    @Tag("extended")
     @Test
     void anExpensiveSearchFlushesThem() throws IOException {
         try (EmbeddedCluster cluster = EmbeddedCluster.single(directory)) {

@@ -35,6 +35,7 @@ final class ClusterSimulationTest {
                 .contains("4 scenarios (3 small)", " 0 violations");
     }
 
+    @Tag("extended")
     @Test
     void theResultsOfJobsAreMerged() throws Exception {
         String output =

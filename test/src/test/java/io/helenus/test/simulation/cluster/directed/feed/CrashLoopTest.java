@@ -117,6 +117,7 @@ final class CrashLoopTest {
     }
 
     /// The interrupted write gets its time from a fast clock, whose node does not take part in the next write.
+    @Tag("extended")
     @ParameterizedTest
     @CsvSource({"1, 0", "1, 30", "60, 25"})
     void aWriteFollowsACommitThatNoReplicaHasAcknowledged(

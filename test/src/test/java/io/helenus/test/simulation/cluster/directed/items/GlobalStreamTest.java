@@ -70,6 +70,7 @@ final class GlobalStreamTest {
     }
 
     /// Each write has a higher value than all before it, so the values of an item must not fall in any stream.
+    @Tag("extended")
     @ParameterizedTest
     @ValueSource(ints = {2, 3})
     void streamsFollowTheTableThroughCutsAndCrashes(int regions, Script script) {
@@ -371,6 +372,7 @@ final class GlobalStreamTest {
                         ";"));
     }
 
+    @Tag("extended")
     @ParameterizedTest
     @MethodSource("bugs")
     void anInjectedBugOfTheRelayIsFound(KnownBug bug) throws IOException {
@@ -378,6 +380,7 @@ final class GlobalStreamTest {
                 bug, "the late writes", getClass(), "aLateWriteFollowsTheCheckpoint", true);
     }
 
+    @Tag("extended")
     @Test
     void anInjectedBugOfExpiryIsFound() throws IOException {
         KnownBug bug =

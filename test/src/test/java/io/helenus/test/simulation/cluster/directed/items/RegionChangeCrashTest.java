@@ -51,6 +51,7 @@ final class RegionChangeCrashTest {
     private String other;
     private SimulatedNode driver;
 
+    @Tag("extended")
     @Test
     void aChangeSurvivesTheDeathOfItsDriver(Script script) {
         killAtEveryStep(Victim.DRIVER, script);

@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -257,6 +258,7 @@ final class SlowReplicaTest {
                 .isLessThan(later.size() / 10);
     }
 
+    @Tag("extended")
     @ParameterizedTest
     @CsvSource({"HUNG_DISK, off", "HUNG_DISK, full", "SLOW_LINK, full"})
     void anotherReplicaBecomesThePreferredProposer(Fault fault, String mode, Script given) {

@@ -80,7 +80,7 @@ final class ColdStreamingTest {
         assertThat(script.execute(ONE, "SELECT k FROM old")).hasSize(DAYS * ROWS_PER_DAY + 20);
     }
 
-    @Tag("ci")
+    @Tag("extended")
     @Test
     void withoutUploadsColdRowsStayLocalOnlyWhereTheyFit(Script script) {
         Disk store = start(script, 1);
@@ -131,6 +131,7 @@ final class ColdStreamingTest {
         }
     }
 
+    @Tag("extended")
     @ParameterizedTest
     @CsvSource({"'', '', true", "1, 1, true", "1, 2, false", "'', 2, false"})
     void aNewReplicaSharesTheObjectsThatHaveItsKeyAndOutlivesItsSource(
