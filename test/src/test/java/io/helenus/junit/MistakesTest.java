@@ -7,10 +7,12 @@ import io.helenus.engine.config.SettingsException;
 import io.helenus.engine.error.CqlException;
 import java.time.Clock;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 
 /// What people are told who configure their tests wrongly, and that nodes tidy up.
+@Tag("ci")
 final class MistakesTest {
     @Test
     void settingsAreNamesWithValues() {

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /// An index finds what the replicas together have, whichever of them is asked and however old its own rows are.
+@Tag("ci")
 @Timeout(600)
 @EnabledOnOs(OS.LINUX) // where all of 127.0.0.0/8 is this machine
 final class IndexedReplicasTest {
