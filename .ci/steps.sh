@@ -120,16 +120,18 @@ slow_tests() { # git pathspecs of test sources
     -Djqwik.reporting.onlyfailures=true "${options[@]}"
 }
 
-step slow-clusters 4800 'the slow tests of clusters on sockets'
+all_tries_seconds=${all:+4800}
+
+step slow-clusters "${all_tries_seconds:-2400}" 'the slow tests of clusters on sockets'
 step_slow_clusters() { slow_tests test/src/test/java/io/helenus/test/cluster; }
 
-step slow-tools 4800 'the slow tests of the commands and the shell'
+step slow-tools "${all_tries_seconds:-1800}" 'the slow tests of the commands and the shell'
 step_slow_tools() { slow_tests tools/src shell; }
 
-step slow-nodes 4800 'the slow tests of single nodes: drivers, crashes and bad input'
+step slow-nodes "${all_tries_seconds:-1800}" 'the slow tests of single nodes: drivers, crashes and bad input'
 step_slow_nodes() { slow_tests test/src ':!test/src/test/java/io/helenus/test/'{cluster,simulation}; }
 
-step slow-engine 4800 'the slow tests of the engine'
+step slow-engine "${all_tries_seconds:-1800}" 'the slow tests of the engine'
 step_slow_engine() { slow_tests engine test/engine; }
 
 step slow-leaves 1800 'the slow tests of the other modules, and of the simulations of single protocols'
