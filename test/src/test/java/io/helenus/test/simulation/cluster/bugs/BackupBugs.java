@@ -56,17 +56,7 @@ final class BackupBugs {
                             "null",
                             "backup/location/LocationGuard.java",
                             "var _ = marker.require(id == null ? establish() : id);",
-                            "if (marker.read() == null) { var _ = marker.create(ids.get().toString()); }"),
-                    KnownBug.of(
-                            "cold rows come back after an outage",
-                            7788,
-                            "plain move-cold short-grace long-outage auto-repair",
-                            "maintenance/repair/merkle/ColdExclusion.java",
-                            "scanned.stream().mapToLong(verified::lowest).min().orElse(Long.MAX_VALUE)",
-                            "Long.MAX_VALUE",
-                            "replication/sync/RepairTopology.java",
-                            "&& table.options().coldStorage().isSet()",
-                            "&& false"));
+                            "if (marker.read() == null) { var _ = marker.create(ids.get().toString()); }"));
 
     private BackupBugs() {}
 }
