@@ -121,7 +121,7 @@ public final class UpgradeCheckCommand implements Command {
         new NodeChecks(cluster, findings).run(!files.isEmpty());
         checkWithCql(connection.cqlAddress(line, null, admin), security, cluster, findings);
         return ("Nodes of release 1.3 checked: %s. Recorded statements: %s. %s%n"
-                        + "The check cannot see scripts, client clocks or embedded nodes: read manual/changelog.md for those.")
+                        + "The check cannot see scripts, values, client clocks or embedded nodes: read the breaks without a name in manual/changelog.md.")
                 .formatted(
                         cluster.nodes().size(),
                         cluster.statements().size(),
