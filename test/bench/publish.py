@@ -265,7 +265,7 @@ def sizes(results: Results, rows: dict[str, Callable[[Cluster], object]]) -> str
 def cluster(results: Results) -> str:
     return sizes(results, {
         "data in three replicas": lambda each: f"{each.stored_bytes / 1e12:.0f} TB",
-        "nodes with 8 cores and 4 TB": lambda each: f"**{each.nodes}**, for the {each.limit}",
+        "nodes with 8 cores and 4 TB": lambda each: f"**{each.nodes}**, set by the {each.limit}",
         "price a month": lambda each: f"**${round(each.node_dollars + each.traffic_dollars, -2):,.0f}**",
     })
 
