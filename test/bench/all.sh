@@ -22,7 +22,7 @@ single              15  compare.sh --rounds 1 --rows 1000000 --only write,read,l
 shapes              40  shapes.sh --servers helenus,cassandra-latest,cassandra-default --file test/bench/shapes/applications.yaml --rounds 5 --warmup 0.3 --cassandra-warmup 0.5 --seconds 1 --peer PEER
 shapes-three        45  shapes.sh --servers helenus,cassandra-latest --nodes 3 --file test/bench/shapes/applications.yaml --rounds 5 --warmup 0.3 --cassandra-warmup 0.8 --seconds 1 --peer PEER
 shapes-uncached     13  shapes.sh --cache 8 --peer PEER
-durability          12  durability.sh --peer PEER --results RESULTS
+durability          28  durability.sh --peer PEER --results RESULTS
 traffic              8  traffic.sh --servers helenus,cassandra-none,cassandra-all --in-flight 32 --rounds 6 --warmup 2.5 --seconds 2 --peer PEER
 traffic-cpu          4  traffic.sh --servers helenus,helenus-one-rack,baseline-one-rack --in-flight 32 --rounds 5 --warmup 2 --seconds 2.5
 queue                4  shapes.sh --queue range

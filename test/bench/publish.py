@@ -330,8 +330,7 @@ def durable_writes(measured: Results) -> str:
 
     return table(["server CPU for a small write, µs", "Helenus, on disk",
                   "Cassandra's default, not yet on disk", "Cassandra, on disk"],
-                 (row(part, label) for part, label in zip(durability.CPU_PARTS, SETUPS.values())
-                  if "cassandra-batch" in measured[part]["write"]))
+                 (row(part, label) for part, label in zip(durability.CPU_PARTS, SETUPS.values())))
 
 
 def headlines(results: Results) -> str:
