@@ -2,10 +2,11 @@
 # Runs benchmarks by name, one after the other. Nothing else should use the machine meanwhile.
 #
 #   test/bench/all.sh list
-#   test/bench/all.sh [--results DIR] [--peer DIR] all|published|TABLE... [-- OPTION...]
+#   test/bench/all.sh [--results DIR] [--peer DIR] all|published|details|TABLE... [-- OPTION...]
 #
 # "list" prints each table's expected minutes on two cores, and its command. "published" selects the tables behind
-# the project's README and the overview in this folder, and "all" every table. Options after -- are added to each command.
+# the project's README and the overview in this folder, "details" those behind the other figures of this folder's pages,
+# and "all" every table. Options after -- are added to each command.
 #
 # A table appends its output to DIR/TABLE.log, and keeps result files and HTML reports in DIR/TABLE/TIME. DIR/runs.tsv
 # records the commit, duration and exit code of each run. A table that has passed is skipped, so the same command resumes
@@ -21,12 +22,13 @@ tables='
 single              15  compare.sh --rounds 1 --rows 1000000 --only write,read,lone,lwt,uncached --warmup 15 --max-warmup 70 --seconds 10 --flushes 1 --peer PEER --results RESULTS
 shapes              40  shapes.sh --servers helenus,cassandra-latest,cassandra-default --file test/bench/shapes/applications.yaml --rounds 5 --warmup 0.3 --cassandra-warmup 0.5 --seconds 1 --peer PEER
 shapes-three        45  shapes.sh --servers helenus,cassandra-latest --nodes 3 --file test/bench/shapes/applications.yaml --rounds 5 --warmup 0.3 --cassandra-warmup 0.8 --seconds 1 --peer PEER
-shapes-uncached     13  shapes.sh --cache 8 --peer PEER
+shapes-uncached      3  shapes.sh --cache 8 --shapes read|old-data-read --rounds 4 --seconds 2 --peer PEER
 durability          28  durability.sh --peer PEER --results RESULTS
 traffic              8  traffic.sh --servers helenus,cassandra-none,cassandra-all --in-flight 32 --rounds 6 --warmup 2.5 --seconds 2 --peer PEER
 traffic-cpu          4  traffic.sh --servers helenus,helenus-one-rack,baseline-one-rack --in-flight 32 --rounds 5 --warmup 2 --seconds 2.5
 queue                4  shapes.sh --queue range
 tail                 3  tail.py --rows 500000 --heap 4g --rate 4000 --runs 1 --seconds 100 --warmup 15
+tail-4gb             4  tail.py --runs 1 --seconds 100 --warmup 20
 tail-large          30  tail.py --servers helenus baseline cassandra
 limited-disk        23  tail.py --iops 3000 --rate 3000 --runs 1 --seconds 1200
 large               15  compare.sh --rounds 1 --only read,scan,timeseries,latest20 --rows 6000000 --heap 1G --profiles default --warmup 10 --seconds 20 --peer PEER --results RESULTS
@@ -42,17 +44,29 @@ growth-features      6  growth/features.py
 growth-rows         20  growth/rows.sh --results RESULTS
 neighbours           4  neighbours.sh
 authentication      15  authentication.sh --rounds 3
+dynamodb             5  dynamodb.py
+dynamodb-three       5  dynamodb.py --nodes 3
+dynamodb-retries     2  dynamodb.py --retries --seconds 50
+dynamodb-backups     3  ../dynamodb/backups.py --items 100000 --times-only
 vectors             10  vectors.sh --vectors 50000 --peer PEER
 feed-reads           2  change-feed-reads.py
 feed-reads-three     4  change-feed-reads.py --nodes 3 --replicas 2 --rows 500000
 feed-reads-nine      2  change-feed-reads.py --nodes 9 --replicas 3 --rows 9000 --rounds 6 --polls 200
 compaction           6  compaction.sh --rounds 1 --rows 1000000 --peer PEER
 compression          6  compression.py --peer PEER
-density             40  density.sh --loads large,small,wide,ttl,append,latency,upgrade --peer PEER
-density-replicas    10  density.sh --loads replicas --volume 256 --shares 85 --rate 0.5 --turnover 0.3
-density-others      60  density.sh --servers baseline,cassandra-default,cassandra-latest,cassandra-leveled --loads large --shares 12,16,25,33,50,60,70,78,85 --rate 8 --peer PEER
-streaming           60  streaming.sh --servers helenus,baseline,mixed
-density-large       60  density.sh --loads large --shares 85 --volume 16384 --file-system ext4 --default-sizes --turnover 0.4 --rate 0
+density              5  density.sh --loads large,small,wide,ttl --shares 85 --volume 256 --rate 4 --turnover 1
+density-sparse       2  density.sh --loads large --shares 30,50 --volume 256 --rate 6 --turnover 2
+density-latency      3  density.sh --loads latency --rate 4 --turnover 0.3
+density-append       2  density.sh --loads append,upgrade --rate 4
+density-replicas     4  density.sh --loads replicas --volume 256 --shares 85 --rate 0.5 --turnover 0.3
+density-large       25  density.sh --loads large --shares 85 --volume 16384 --file-system ext4 --default-sizes --turnover 0.4 --rate 0
+density-tiered      10  density.sh --servers cassandra-default --loads large --shares 12,16,25 --rate 8 --peer PEER
+density-unified      6  density.sh --servers cassandra-latest --loads large --shares 33,40,50 --rate 8 --turnover 1.5 --peer PEER
+density-leveled      6  density.sh --servers cassandra-leveled --loads large --shares 70,78,85 --rate 8 --turnover 1 --peer PEER
+streaming           15  streaming.sh --servers helenus,cassandra
+streaming-mixed     15  streaming.sh --servers baseline,mixed
+relief              13  relief.sh --servers helenus,cassandra
+dense-growth         4  dense-resize.sh --volume 512 --append 16 --grow-only
 closed-windows       4  closed-windows.sh --peer PEER
 closed-windows-cpu   2  closed_windows.py cpu
 old-data             4  old-data.sh
@@ -63,6 +77,7 @@ repair               8  repair.py
 repair-paced         5  repair.py --rows 1000000 --seconds 72 --throughput 4MiB/s
 pacing               4  pacing.py --rows 8000000 --seconds 30
 join-latency         5  join_latency.py
+join-latency-nice    5  join_latency.py --nice
 tables              15  tables.py
 floor                1  floor.sh
 start                1  ../../.ci/measure-start 3
@@ -88,6 +103,11 @@ while [ $# -gt 0 ] && [ "$1" != -- ]; do
   case $1 in
     list) sed '/^$/d' <<<"$tables"; exit ;;
     published) chosen+=(start shapes shapes-three durability traffic tail closed-windows old-data-bytes) ;;
+    details)
+      chosen+=(density density-{sparse,latency,append,replicas} streaming relief dense-growth join-latency{,-nice})
+      chosen+=(authentication dynamodb{,-three,-retries,-backups} shapes-uncached tail-4gb old-data)
+      chosen+=(density-{tiered,unified,leveled,large})
+      ;;
     all) mapfile -t -O ${#chosen[@]} chosen < <(names) ;;
     *)
       grep -qxF -- "$1" <(names) || { echo "Unknown table $1; try '$0 list'" >&2; exit 2; }
@@ -96,7 +116,7 @@ while [ $# -gt 0 ] && [ "$1" != -- ]; do
   esac
   shift
 done
-[ ${#chosen[@]} -gt 0 ] || { echo "Usage: $0 [--results DIR] [--peer DIR] list|all|published|TABLE... [-- OPTION...]" >&2; exit 2; }
+[ ${#chosen[@]} -gt 0 ] || { echo "Usage: $0 [--results DIR] [--peer DIR] list|all|published|details|TABLE... [-- OPTION...]" >&2; exit 2; }
 extra=("${@:2}")
 
 run() { # name
