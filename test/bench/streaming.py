@@ -101,6 +101,8 @@ class CassandraNode:
         self.home = Path(subprocess.check_output(["bash", "-c", '. "$0"; echo "$cass_home"', PEER / "env.sh"],
                                                  env=self.environment, text=True).strip())
         self.log = self.home / "logs/system.log"
+        # The log of an earlier run has END_OF_STREAMING, and may be read before the script has cleared it.
+        self.log.unlink(missing_ok=True)
         self.start = subprocess.Popen([PEER / "cassandra-start.sh", "--fresh"], env=self.environment,
                                       stdout=subprocess.DEVNULL)
         cluster.stack.callback(self.kill)
