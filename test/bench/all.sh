@@ -59,11 +59,11 @@ density-sparse       2  density.sh --loads large --shares 30,50 --volume 256 --r
 density-latency      3  density.sh --loads latency --rate 4 --turnover 0.3
 density-append       2  density.sh --loads append,upgrade --rate 4
 density-replicas     4  density.sh --loads replicas --volume 256 --shares 85 --rate 0.5 --turnover 0.3
-density-large       25  density.sh --loads large --shares 85 --volume 16384 --file-system ext4 --default-sizes --turnover 0.4 --rate 0
+density-large       20  density.sh --loads large --shares 85 --volume 16384 --file-system ext4 --default-sizes --turnover 0.4 --rate 0
 density-tiered      10  density.sh --servers cassandra-default --loads large --shares 12,16,25 --rate 8 --peer PEER
 density-unified      6  density.sh --servers cassandra-latest --loads large --shares 33,40,50 --rate 8 --turnover 1.5 --peer PEER
 density-leveled      6  density.sh --servers cassandra-leveled --loads large --shares 70,78,85 --rate 8 --turnover 1 --peer PEER
-streaming           15  streaming.sh --servers helenus,cassandra
+streaming           20  streaming.sh --servers helenus,cassandra
 streaming-mixed     15  streaming.sh --servers baseline,mixed
 relief              13  relief.sh --servers helenus,cassandra
 dense-growth         4  dense-resize.sh --volume 512 --append 16 --grow-only

@@ -147,7 +147,7 @@ DENSITY_LOADS = {"large": "overwrites of 32 KiB", "small": "overwrites of 100 by
                  "wide": "wide partitions", "ttl": "writes with a TTL", "append": "append-only",
                  "replicas": "three replicas, index, backups", "latency": "overwrites of 4 KiB",
                  "upgrade": "splitting one file of 1.2"}
-DENSITY_SERVERS = {"helenus": "Helenus", "baseline": "Helenus 1.2", "cassandra-default": "Cassandra",
+DENSITY_SERVERS = {"helenus": "Helenus", "baseline": "the baseline", "cassandra-default": "Cassandra",
                    "cassandra-latest": "Cassandra, `latest`", "cassandra-leveled": "Cassandra, leveled"}
 
 
