@@ -23,6 +23,7 @@ single              15  compare.sh --rounds 1 --rows 1000000 --only write,read,l
 shapes              40  shapes.sh --servers helenus,cassandra-latest,cassandra-default --file test/bench/shapes/applications.yaml --rounds 5 --warmup 0.3 --cassandra-warmup 0.5 --seconds 1 --peer PEER
 shapes-three        45  shapes.sh --servers helenus,cassandra-latest --nodes 3 --file test/bench/shapes/applications.yaml --rounds 5 --warmup 0.3 --cassandra-warmup 0.8 --seconds 1 --peer PEER
 shapes-uncached      3  shapes.sh --cache 8 --shapes read|old-data-read --rounds 4 --seconds 2 --peer PEER
+shapes-uncached-all 13  shapes.sh --cache 8 --peer PEER
 durability          28  durability.sh --peer PEER --results RESULTS
 traffic              8  traffic.sh --servers helenus,cassandra-none,cassandra-all --in-flight 32 --rounds 6 --warmup 2.5 --seconds 2 --peer PEER
 traffic-cpu          4  traffic.sh --servers helenus,helenus-one-rack,baseline-one-rack --in-flight 32 --rounds 5 --warmup 2 --seconds 2.5
@@ -55,6 +56,7 @@ feed-reads-nine      2  change-feed-reads.py --nodes 9 --replicas 3 --rows 9000 
 compaction           6  compaction.sh --rounds 1 --rows 1000000 --peer PEER
 compression          6  compression.py --peer PEER
 density              5  density.sh --loads large,small,wide,ttl --shares 85 --volume 256 --rate 4 --turnover 1
+density-long        40  density.sh --loads large,small,wide,ttl,append,latency,upgrade --peer PEER
 density-sparse       2  density.sh --loads large --shares 30,50 --volume 256 --rate 6 --turnover 2
 density-latency      3  density.sh --loads latency --rate 4 --turnover 0.3
 density-append       2  density.sh --loads append,upgrade --rate 4
