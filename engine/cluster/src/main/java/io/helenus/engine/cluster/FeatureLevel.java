@@ -35,8 +35,11 @@ public final class FeatureLevel {
     /// Every node supports internode version 11, and may store formats that release 1.3 cannot read.
     public static final int TEN = 10;
 
+    /// Every node supports internode version 12, and may store formats that release 2.0 cannot read.
+    public static final int ELEVEN = 11;
+
     /// The highest level that this release supports.
-    public static final int CURRENT = TEN;
+    public static final int CURRENT = ELEVEN;
 
     /// The level of the previous release. A node creates no services below it, so they need no tests of older levels.
     public static final int OLDEST_SERVED = NINE;
@@ -49,6 +52,9 @@ public final class FeatureLevel {
 
     /// The oldest [MessagingVersion] that a node of a cluster at this level may have.
     public static int messagingVersion(int level) {
+        if (level >= ELEVEN) {
+            return MessagingVersion.V12;
+        }
         return level >= TEN ? MessagingVersion.V11 : MessagingVersion.OLDEST_PEER;
     }
 }

@@ -13,6 +13,9 @@ public final class MessagingVersion {
     /// Adds the messages of feature level 10.
     public static final int V11 = 11;
 
+    /// Adds the messages of feature level 11.
+    public static final int V12 = 12;
+
     /// The oldest version that a payload may be encoded for, and that of every payload that has never changed.
     public static final int OLDEST = 2;
 
@@ -20,7 +23,7 @@ public final class MessagingVersion {
     public static final int OLDEST_PEER = V10;
 
     /// The newest version that this release supports.
-    public static final int CURRENT = V11;
+    public static final int CURRENT = V12;
 
     private MessagingVersion() {}
 
