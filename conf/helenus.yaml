@@ -765,7 +765,7 @@
 # The node then stops even without one.
 # stop_permit_timeout: 0s
 
-# The cluster's feature level does not rise above this by itself, so that an upgrade can be rolled back: 9 for 1.3.
+# The cluster's feature level does not rise above this by itself, so that an upgrade can be rolled back: 10 for 2.0.
 # "nodetool finalizeupgrade", or a higher value on all nodes, ends the hold. 0 neither begins nor ends one.
 # hold_feature_level: 0
 

@@ -19,6 +19,7 @@ case $1 in
   1.1) revision=54ac41bde ;;
   1.2) revision=11ece51ba ;;
   1.3) revision=ec173564c ;;
+  2.0) revision=1fc0debfb ;;
   [1-9]*.*.*) revision=v$1 ;;
   [1-9]*.*) revision=v$1.0 ;;
   *) revision=$1 ;;

@@ -333,7 +333,7 @@ class SecureToolsTest {
         for (int version = 0; version <= MessagingVersion.CURRENT; version++) {
             String refusal =
                     version < MessagingVersion.OLDEST_PEER
-                            ? "a release before 1.3"
+                            ? "a release before 2.0"
                             : "expected message type " + START;
             for (byte[] request : List.of(open, frame(GET_REPLICAS, ""))) {
                 assertThat(exchange(storagePort, hello(version), request))

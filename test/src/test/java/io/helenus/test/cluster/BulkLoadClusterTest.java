@@ -295,7 +295,7 @@ final class BulkLoadClusterTest {
                             new String(
                                     socket.getInputStream().readAllBytes(),
                                     StandardCharsets.ISO_8859_1))
-                    .contains("release before 1.3", "use the tool of the node's release");
+                    .contains("release before 2.0", "use the tool of the node's release");
         }
     }
 

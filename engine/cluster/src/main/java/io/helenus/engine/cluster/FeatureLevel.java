@@ -42,7 +42,7 @@ public final class FeatureLevel {
     public static final int CURRENT = ELEVEN;
 
     /// The level of the previous release. A node creates no services below it, so they need no tests of older levels.
-    public static final int OLDEST_SERVED = NINE;
+    public static final int OLDEST_SERVED = TEN;
 
     private FeatureLevel() {}
 
@@ -52,9 +52,6 @@ public final class FeatureLevel {
 
     /// The oldest [MessagingVersion] that a node of a cluster at this level may have.
     public static int messagingVersion(int level) {
-        if (level >= ELEVEN) {
-            return MessagingVersion.V12;
-        }
-        return level >= TEN ? MessagingVersion.V11 : MessagingVersion.OLDEST_PEER;
+        return level >= ELEVEN ? MessagingVersion.V12 : MessagingVersion.OLDEST_PEER;
     }
 }

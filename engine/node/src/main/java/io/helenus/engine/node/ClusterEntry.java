@@ -126,7 +126,7 @@ final class ClusterEntry {
         if (!FeatureLevel.isServed(state.featureLevel())) {
             throw new IOException(
                     ("Cannot join: the cluster is at feature level %s, and this release needs level %s. Upgrade all its"
-                                    + " nodes to release 1.3, and run 'nodetool finalizeupgrade' first")
+                                    + " nodes to release 2.0, and run 'nodetool finalizeupgrade' first")
                             .formatted(state.featureLevel(), FeatureLevel.OLDEST_SERVED));
         }
         LOG.info("Joining {}", state);

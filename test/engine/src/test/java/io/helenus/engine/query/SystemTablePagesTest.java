@@ -117,16 +117,6 @@ class SystemTablePagesTest {
                 .isEqualTo(rows(COLUMNS, 0).subList(7, 14));
     }
 
-    @Test
-    void belowFeatureLevel10NoSecondPageIsNeeded(@TempDir Path other) throws IOException {
-        try (Helenus held =
-                Helenus.embedded().dataDirectory(other).set("hold_feature_level", "9").start()) {
-            Answer page = new LocalNode(held).query(COLUMNS, 7, null);
-            assertThat(page.lines()).hasSizeGreaterThan(100);
-            assertThat(page.pagingState()).isNull();
-        }
-    }
-
     /// The node executes these reads on the calling thread.
     private static long allocated(String query, int pageSize) {
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();

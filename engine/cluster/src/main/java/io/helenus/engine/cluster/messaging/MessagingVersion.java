@@ -20,7 +20,7 @@ public final class MessagingVersion {
     public static final int OLDEST = 2;
 
     /// The oldest version that the handshake accepts: that of the previous release.
-    public static final int OLDEST_PEER = V10;
+    public static final int OLDEST_PEER = V11;
 
     /// The newest version that this release supports.
     public static final int CURRENT = V12;

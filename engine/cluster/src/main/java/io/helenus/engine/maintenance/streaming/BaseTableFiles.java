@@ -1,7 +1,6 @@
 package io.helenus.engine.maintenance.streaming;
 
 import io.helenus.engine.cluster.ClusterState;
-import io.helenus.engine.cluster.FeatureLevel;
 import io.helenus.engine.maintenance.streaming.RangeFetch.Part;
 import io.helenus.engine.replication.view.update.IncomingBaseRows;
 import io.helenus.engine.schema.ColumnSchema;
@@ -34,9 +33,7 @@ final class BaseTableFiles {
     static @Nullable BaseTableFiles of(
             Transfers transfers, Transfer transfer, TableStore table, List<Part> parts) {
         ClusterState state = transfers.environment().cluster().state();
-        // From that level on, the loss of a node is followed by a repair of the views.
-        return state.featureLevel() >= FeatureLevel.TEN
-                        && parts.stream().allMatch(Part::isPending)
+        return parts.stream().allMatch(Part::isPending)
                         && !state.relocations().containsKey(parts.getFirst().group().id())
                 ? new BaseTableFiles(transfers, transfer, table)
                 : null;

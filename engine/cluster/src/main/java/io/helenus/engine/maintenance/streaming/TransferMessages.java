@@ -38,7 +38,7 @@ final class TransferMessages {
             Binary.writeUuid(out, table);
             out.writeByte(acceptsIncomplete ? 1 : 0).writeInt(ranges.ranges().size());
             ranges.ranges().forEach(range -> out.writeLong(range.left()).writeLong(range.right()));
-            return Binary.wrap(out.writeByte(1)); // without it, release 1.3 sends no offers
+            return Binary.wrap(out);
         }
 
         static Selection decode(ByteBuffer in) {
@@ -117,8 +117,8 @@ final class TransferMessages {
             for (int i = 0; i < files; i++) {
                 offers.add(decodeOffer(in));
             }
-            List<UUID> builtViews = new ArrayList<>(); // release 1.3 sends none
-            for (int i = in.hasRemaining() ? count(in, 2 * Long.BYTES) : 0; i > 0; i--) {
+            List<UUID> builtViews = new ArrayList<>();
+            for (int i = count(in, 2 * Long.BYTES); i > 0; i--) {
                 builtViews.add(Binary.readUuid(in));
             }
             return new Opened(session, coldBytes, isRolledBack, offers, builtViews);

@@ -83,7 +83,7 @@
 /// | verb | request | response |
 /// |---|---|---|
 /// | `STREAM_PREPARE` | u128 table id · u8 1 to accept incomplete data (this verb then skips the flush) · list of ranges | list of (range · i64 bytes) · for each range i64 bytes in cold storage |
-/// | `STREAM_OPEN` | the same | i64 session · i32 files · the maximum i64, which release 1.3 reads as the age of a truncation · for each file i64 bytes if it is cold, else 0 · u8 1 if the source is catching up after a rollback |
+/// | `STREAM_OPEN` | the same | i64 session · i32 files · an unused i64 · for each file i64 bytes if it is cold, else 0 · u8 1 if the source is catching up after a rollback |
 /// | `STREAM_READ` | i64 session · i32 file · `bytes` position, empty at first | `bytes` blocks ([io.helenus.sstable.file.BlockExporter]) · `bytes` schema header, in the first chunk · `bytes` next position, empty at the end |
 /// | `STREAM_CLOSE` | i64 session | empty |
 /// | `STREAM_STATUS` | empty | list of (`bytes` operation · i64 bytes done, total and received · i64 seconds left · i32 tables left · `bytes` obstacle) · i64 bytes per second for each |
@@ -93,9 +93,8 @@
 /// | payload | further fields |
 /// |---|---|
 /// | response of `STREAM_PREPARE` | for each range, i64 least size of a segment that ends with it |
-/// | request of `STREAM_OPEN` | u8 1, without which release 1.3 omits the offers of the next row; `STREAM_PREPARE` has it too |
-/// | its response | for each file: range · i64 bytes · u8 1 if whole · i32 CRC32C · u8 level · i64 bytes of its stub, or 0 · list of components (`bytes` kind · i32 id · i64 bytes · i32 CRC32C) |
-/// | after these | list of the u128 ids of the table's views that the source has built; release 1.3 omits it |
+/// | response of `STREAM_OPEN` | for each file: range · i64 bytes · u8 1 if whole · i32 CRC32C · u8 level · i64 bytes of its stub, or 0 · list of components (`bytes` kind · i32 id · i64 bytes · i32 CRC32C) |
+/// | after these | list of the u128 ids of the table's views that the source has built |
 /// | request of `STREAM_READ` | i32 position of a component, -1 for the SSTable, -2 for its stub, -3 for the blocks of a slice from `position` on · i64 offset · i32 length; the response is only those bytes or blocks |
 ///
 /// Failure codes: 256 retry later, 257 corrupt or discarded SSTable, 258 any other error. A session ends by itself when its

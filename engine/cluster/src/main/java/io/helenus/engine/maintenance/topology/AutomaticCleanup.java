@@ -59,7 +59,7 @@ final class AutomaticCleanup {
     private static final Logger LOG = LoggerFactory.getLogger(AutomaticCleanup.class);
 
     /// Lets late writes to a lost range arrive before the complete cleanup, and the reads end that do not notice a switch: those of
-    /// repairs, and of coordinators of the previous release.
+    /// repairs.
     private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private static final long RETRY_NANOS = TimeUnit.MINUTES.toNanos(1);

@@ -5,7 +5,6 @@ import io.helenus.engine.cluster.ClusterPlanner;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.ClusterTransformation;
 import io.helenus.engine.cluster.ClusterTransformation.InSteps;
-import io.helenus.engine.cluster.FeatureLevel;
 import io.helenus.engine.cluster.InvalidTransformationException;
 import io.helenus.engine.cluster.disk.DiskUsage;
 import io.helenus.gossip.Endpoint;
@@ -58,7 +57,7 @@ public record StepPolicy(
 
     private boolean takesSteps(ClusterState state, ClusterTransformation change) {
         UUID hostId = InSteps.subject(state, change);
-        if (hostId == null || steps == 1 || state.featureLevel() < FeatureLevel.TEN) {
+        if (hostId == null || steps == 1) {
             return false;
         }
         ClusterState started;

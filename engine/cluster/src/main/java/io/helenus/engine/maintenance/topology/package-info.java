@@ -49,7 +49,7 @@
 /// # Steps
 ///
 /// A bootstrap, replacement, decommission or removal that will stream for 20 s or more repeats the phases above for up to about 32
-/// *steps*, each a set of token ranges. A smaller operation, a move, a balancing, and any operation below feature level 10 is the
+/// *steps*, each a set of token ranges. A smaller operation, a move or a balancing is the
 /// case of one step that covers the ring. The tokens are final from the first entry on. The cluster state only adds an
 /// [io.helenus.engine.cluster.Handover]: the ranges that have switched, and the open steps. From it follows an
 /// [io.helenus.gossip.ring.RingLayout], in which each token has the old ring or the new one, with or without pending replicas. So for

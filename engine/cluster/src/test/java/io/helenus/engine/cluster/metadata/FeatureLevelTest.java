@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// The feature level of three nodes that start with the previous release.
 final class FeatureLevelTest {
     private static final String OLD = "5.0.6";
-    private static final String PREVIOUS = new Release("1.3.0", FeatureLevel.OLDEST_SERVED).text();
+    private static final String PREVIOUS = new Release("2.0.0", FeatureLevel.OLDEST_SERVED).text();
     private static final String NEW = Release.CURRENT.text();
 
     @TempDir private Path directory;

@@ -34,8 +34,8 @@ final class TransferMessagesTest {
     void selection() {
         Selection plain = new Selection(new UUID(1, 2), RangeSet.of(new TokenRange(3, 4)), true);
         assertThat(Selection.decode(bytes(SELECTION))).isEqualTo(plain);
-        assertThat(plain.encode()).isEqualTo(bytes(SELECTION + "01"));
-        assertThat(Selection.decode(bytes(SELECTION + "01"))).isEqualTo(plain);
+        assertThat(plain.encode()).isEqualTo(bytes(SELECTION));
+        assertThat(Selection.decode(bytes(SELECTION + "01"))).as("of release 2.0").isEqualTo(plain);
     }
 
     @Test
@@ -69,9 +69,6 @@ final class TransferMessagesTest {
         String views = "00000001 0000000000000001 0000000000000002";
         assertThat(offering.encode()).isEqualTo(bytes(OPENED + OFFER + views));
         assertThat(Opened.decode(bytes(OPENED + OFFER + views))).isEqualTo(offering);
-        assertThat(Opened.decode(bytes(OPENED + OFFER)))
-                .as("of release 1.3")
-                .isEqualTo(new Opened(5, List.of(7L), true, List.of(offer), List.of()));
     }
 
     @Test

@@ -121,7 +121,7 @@ public final class StartBarrier {
         LOG.warn(
                 "The cluster is at feature level {}, and this node serves only from level {}. The level rises for good when {} of"
                         + " the {} metadata members run this release; not seen yet: {}. Stop all nodes of older releases and start"
-                        + " them on this one. For a rolling upgrade instead, start all nodes on release 1.3, this one too, and"
+                        + " them on this one. For a rolling upgrade instead, start all nodes on release 2.0, this one too, and"
                         + " finalize that upgrade first",
                 state.featureLevel(),
                 FeatureLevel.OLDEST_SERVED,

@@ -47,7 +47,7 @@ public final class UpgradeHold implements Feature {
         if (state.node(hostId) != null && !FeatureLevel.isServed(held)) {
             throw new IOException(
                     ("The upgrade is held at feature level %1$s, and this release would raise the level to %2$s for good."
-                                    + " For a rolling upgrade, start all nodes on release 1.3, this one too, run 'nodetool"
+                                    + " For a rolling upgrade, start all nodes on release 2.0, this one too, run 'nodetool"
                                     + " finalizeupgrade' and remove hold_feature_level first. Or stop all nodes, and start"
                                     + " them on this release with hold_feature_level: %2$s")
                             .formatted(held, FeatureLevel.OLDEST_SERVED));

@@ -103,7 +103,7 @@ final class StreamHandshake extends ByteToMessageDecoder {
     private void read(ChannelHandlerContext context, ByteBuf in) throws IOException {
         if (Hello.versionOf(context.channel()) < MessagingVersion.OLDEST_PEER) {
             throw new StreamException(
-                    "this bulk tool is of a release before 1.3; use the tool of the node's release");
+                    "this bulk tool is of a release before 2.0; use the tool of the node's release");
         }
         if (in.readableBytes() > BYTES_MAX) {
             throw tooLarge();

@@ -131,7 +131,7 @@ public final class StreamSender implements AutoCloseable {
         }
         if (Hello.versionOf(answer) < MessagingVersion.OLDEST_PEER) {
             throw new StreamException(
-                    "the node runs a release before 1.3; use the tool of that release");
+                    "the node runs a release before 2.0; use the tool of that release");
         }
     }
 

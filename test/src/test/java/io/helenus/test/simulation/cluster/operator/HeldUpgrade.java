@@ -11,7 +11,7 @@ import java.util.Map;
 
 /// Holds the cluster at the previous feature level, and finalizes the upgrade beside the other steps or after them.
 public final class HeldUpgrade implements Part {
-    private static final int HELD = FeatureLevel.NINE;
+    private static final int HELD = FeatureLevel.OLDEST_SERVED;
 
     private final Scenario scenario;
     private boolean isHeld;

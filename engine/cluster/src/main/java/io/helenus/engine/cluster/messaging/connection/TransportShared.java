@@ -39,7 +39,7 @@ record TransportShared(
         AtomicInteger oldestVersion,
         CompletableFuture<MessageTransport.Receiver> receiver) {
     private static final String UPGRADE_PATH =
-            ". A cluster older than release 1.3 has no direct rolling upgrade: upgrade all nodes to 1.3 first, or stop all"
+            ". A cluster older than release 2.0 has no direct rolling upgrade: upgrade all nodes to 2.0 first, or stop all"
                     + " nodes and then start them on the new release";
 
     /// Why a node whose newest version is this one is refused; null if it is not.

@@ -173,7 +173,7 @@ final class VersionNegotiationTest {
                 ServerSocket listener = new ServerSocket(other.port(), 1, other.address());
                 Socket inbound =
                         new Socket(node.address().getAddress(), node.address().getPort())) {
-            String[] advice = {other + " is too old", "to 1.3 first", "stop all nodes"};
+            String[] advice = {other + " is too old", "to 2.0 first", "stop all nodes"};
             write(inbound, Hello.hello(Hello.MESSAGES));
             write(
                     inbound,

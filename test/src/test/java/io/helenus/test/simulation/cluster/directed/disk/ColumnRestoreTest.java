@@ -5,7 +5,6 @@ import static io.helenus.engine.coordinator.ConsistencyLevel.ONE;
 import static io.helenus.test.simulation.machine.World.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.helenus.engine.cluster.messaging.MessagingVersion;
 import io.helenus.engine.storage.snapshot.Snapshot;
 import io.helenus.test.simulation.cluster.SimulatedNode;
 import io.helenus.test.simulation.cluster.directed.Directed;
@@ -75,18 +74,6 @@ final class ColumnRestoreTest {
         script.define(RESTORE);
 
         assertValues(script, "kv");
-    }
-
-    /// Release 1.3 takes no snapshot and writes none back.
-    @Test
-    void aRestoreNeedsAllNodesUpgraded(Script script) {
-        script.version = _ -> MessagingVersion.V10;
-        start(script, 3);
-        script.insert(script.node(0), ALL, ROWS);
-        script.define(DROP);
-
-        assertThat(script.failure(script.node(0), ONE, RESTORE).message())
-                .contains("requires feature level 10");
     }
 
     @Test

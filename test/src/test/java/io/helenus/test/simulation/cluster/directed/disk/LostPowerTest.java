@@ -9,7 +9,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
-import io.helenus.engine.cluster.FeatureLevel;
 import io.helenus.engine.cluster.NodeState;
 import io.helenus.engine.cluster.Relocation;
 import io.helenus.engine.storage.TableStore;
@@ -130,14 +129,9 @@ final class LostPowerTest {
         "HANDOVER, NOT_DURABLE",
         "BOOTSTRAP, WITH_VIEW",
         "ALTER, WITH_VIEW",
-        "DECOMMISSION, ROWS",
         "ALTER, ROWS"
     })
     void rowsAreDurableWhenOwnershipChanges(Movement movement, Variant variant, Script script) {
-        if (variant == Variant.ROWS && movement != Movement.ALTER) {
-            // From the next level on, a ring change streams base tables as files.
-            script.settings.put("hold_feature_level", String.valueOf(FeatureLevel.NINE));
-        }
         start(script, variant);
         if (movement == Movement.HANDOVER) {
             cutAfterHandover(script, script.node(3));

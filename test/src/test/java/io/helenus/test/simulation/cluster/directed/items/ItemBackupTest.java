@@ -3,8 +3,6 @@ package io.helenus.test.simulation.cluster.directed.items;
 import static io.helenus.test.simulation.machine.World.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.helenus.engine.cluster.FeatureLevel;
-import io.helenus.engine.cluster.messaging.MessagingVersion;
 import io.helenus.engine.dynamodb.api.Input;
 import io.helenus.test.simulation.cluster.directed.Directed;
 import io.helenus.test.simulation.cluster.directed.Script;
@@ -147,29 +145,6 @@ final class ItemBackupTest {
                 .map(backup -> backup.text("name"))
                 .filter(name -> name.startsWith("scheduled-"))
                 .toList();
-    }
-
-    @Test
-    void aBackupIsRefusedUntilTheUpgradeHasFinished(Script script) {
-        Disk store = script.world.newDisk("store");
-        script.settings.put("backup_location", "file://" + store.path);
-        script.version = _ -> MessagingVersion.V10;
-        Items.useScriptKeyspace(script);
-        script.start(1);
-        Items items = Items.create(script);
-        assertThat(items.send(CREATE).toString())
-                .contains("ValidationException", "needs feature level 10");
-        assertThat(store.files())
-                .noneMatch(file -> file.toString().matches(".*/(backups|pending)/.*"));
-
-        script.stop(script.node(0));
-        script.version = _ -> MessagingVersion.CURRENT;
-        script.startAll();
-        script.await(
-                "the upgrade finishes",
-                60,
-                () -> script.cluster.state().featureLevel() >= FeatureLevel.TEN);
-        awaitAvailable(items, items.call(CREATE).object("BackupDetails").string("BackupArn"));
     }
 
     @Test

@@ -5,7 +5,6 @@ import static io.helenus.engine.coordinator.ConsistencyLevel.QUORUM;
 import static io.helenus.test.simulation.machine.World.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.helenus.engine.cluster.FeatureLevel;
 import io.helenus.engine.cluster.messaging.Verb;
 import io.helenus.engine.dynamodb.api.Input;
 import io.helenus.engine.dynamodb.api.Invocation;
@@ -213,15 +212,6 @@ final class RetryTest {
         assertThat(returned(send(ADD, 5, 4))).isEqualTo(2);
         assertThat(before).isGreaterThan(CALLS / 2);
         assertThat(registers(node)).isLessThan(5);
-    }
-
-    /// Release 1.3 could not read the register after a rollback.
-    @Test
-    void aHeldUpgradeStoresNoReceipt(Script script) {
-        script.settings.put("hold_feature_level", String.valueOf(FeatureLevel.NINE));
-        start(script, 1);
-        assertThat(returned(send(ADD, 0, 1))).isOne();
-        assertThat(returned(send(ADD, 0, 2))).isEqualTo(2);
     }
 
     @Test

@@ -4,7 +4,6 @@ import static io.helenus.test.simulation.machine.World.MILLI;
 import static io.helenus.test.simulation.machine.World.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.helenus.engine.cluster.FeatureLevel;
 import io.helenus.engine.replication.transaction.TransactionStatistics.Event;
 import io.helenus.test.simulation.cluster.SimulatedNode;
 import io.helenus.test.simulation.cluster.client.Response;
@@ -87,15 +86,6 @@ final class StreamGroupTest {
         assertThat(script.nodes().stream().mapToLong(node -> count(node, Event.GROUPED)).sum())
                 .isGreaterThan(TRANSACTIONS / 2);
         assertStreamIsExact(table);
-    }
-
-    /// Release 1.3 could not read the commit record of such a group.
-    @Test
-    void aHeldUpgradeFormsNoSuchGroup(Script script) {
-        script.settings.put("hold_feature_level", String.valueOf(FeatureLevel.NINE));
-        GlobalItems.start(script, Map.of("dc1", 1));
-        assertThat(sendAll(script, _ -> script.node(0))).allMatch(Response::isOk);
-        assertThat(count(script.node(0), Event.GROUPED)).isZero();
     }
 
     @Test

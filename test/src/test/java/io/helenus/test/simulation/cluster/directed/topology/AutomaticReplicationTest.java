@@ -7,7 +7,6 @@ import static io.helenus.test.simulation.machine.World.MILLI;
 import static io.helenus.test.simulation.machine.World.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.helenus.engine.cluster.messaging.MessagingVersion;
 import io.helenus.engine.cluster.messaging.Verb;
 import io.helenus.engine.schema.ReplicationParams;
 import io.helenus.test.simulation.cluster.SimulatedCluster;
@@ -162,21 +161,6 @@ final class AutomaticReplicationTest {
         script.sleep(SECOND);
         assertThat(script.notices(script.node(0)))
                 .noneMatch(line -> line.startsWith(SINGLE_REPLICA));
-    }
-
-    @Test
-    void olderNodesGetAFixedFactor(Script script) {
-        script.version = _ -> MessagingVersion.V10;
-        start(script, 2, "");
-        assertThat(replication(script))
-                .isEqualTo(ReplicationParams.networkTopology(Map.of("dc1", 2)));
-        assertThat(
-                        script.failure(
-                                        script.node(0),
-                                        ONE,
-                                        "ALTER KEYSPACE ks WITH auto_replication_factor = 3")
-                                .message())
-                .contains("requires feature level 10");
     }
 
     private void awaitView(Script script) {

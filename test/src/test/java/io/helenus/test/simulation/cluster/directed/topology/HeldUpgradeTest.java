@@ -15,11 +15,12 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Upgrades from feature level 9, with and without `hold_feature_level`.
+/// Upgrades from the previous release, with and without `hold_feature_level`.
 @ExtendWith(Directed.class)
 final class HeldUpgradeTest {
-    private static final int OLD = MessagingVersion.V10;
+    private static final int OLD = MessagingVersion.OLDEST_PEER;
     private static final int NEW = MessagingVersion.CURRENT;
+    private static final int PREVIOUS_LEVEL = FeatureLevel.OLDEST_SERVED;
     private static final int UNSET = 0;
     private static final String FINALIZE = "/v1/upgrade/finalize";
 
@@ -27,10 +28,10 @@ final class HeldUpgradeTest {
     @ValueSource(ints = {1, 3})
     void aHoldOutlastsItsSettingAndEndsWithTheRollback(int nodes, Script script) {
         startOld(script, nodes);
-        restartAll(script, NEW, FeatureLevel.NINE);
+        restartAll(script, NEW, PREVIOUS_LEVEL);
         script.insert(script.node(0), ConsistencyLevel.ALL, 5);
         restartAll(script, NEW, UNSET);
-        assertState(script, "held", FeatureLevel.NINE);
+        assertState(script, "held", PREVIOUS_LEVEL);
 
         restartAll(script, OLD, UNSET);
         assertThat(script.execute(ConsistencyLevel.ALL, "SELECT k FROM kv")).hasSize(5);
@@ -43,8 +44,8 @@ final class HeldUpgradeTest {
     @ValueSource(ints = {1, 3})
     void aHigherSettingFinalizes(int nodes, Script script) {
         startOld(script, nodes);
-        restartAll(script, NEW, FeatureLevel.NINE);
-        assertState(script, "held", FeatureLevel.NINE);
+        restartAll(script, NEW, PREVIOUS_LEVEL);
+        assertState(script, "held", PREVIOUS_LEVEL);
         restartAll(script, NEW, FeatureLevel.CURRENT);
         assertState(script, "finalized", FeatureLevel.CURRENT);
     }
@@ -55,20 +56,20 @@ final class HeldUpgradeTest {
         SimulatedNode last = script.node(2);
         restart(script, script.node(0), NEW, UNSET);
         restart(script, script.node(1), NEW, UNSET);
-        assertState(script, "in_progress", FeatureLevel.NINE);
+        assertState(script, "in_progress", PREVIOUS_LEVEL);
         assertThat(script.scenario.admin.post(script.node(0), FINALIZE).error())
                 .contains("409", last.address(), "older release");
 
-        restart(script, last, NEW, FeatureLevel.NINE);
+        restart(script, last, NEW, PREVIOUS_LEVEL);
         script.stop(last);
         assertThat(script.scenario.admin.post(script.node(0), FINALIZE).error())
                 .contains("409", last.address(), "is down");
         script.startAll();
-        assertState(script, "held", FeatureLevel.NINE);
+        assertState(script, "held", PREVIOUS_LEVEL);
 
         script.post(script.node(0), FINALIZE);
         assertState(script, "finalized", FeatureLevel.CURRENT);
-        restart(script, last, NEW, FeatureLevel.NINE);
+        restart(script, last, NEW, PREVIOUS_LEVEL);
         script.post(last, FINALIZE);
         assertState(script, "finalized", FeatureLevel.CURRENT);
     }
@@ -77,7 +78,7 @@ final class HeldUpgradeTest {
     void aHoldOutlastsTheOnlyNodeWithTheSetting(Script script) {
         startOld(script, 4);
         SimulatedNode holder = script.node(3);
-        restart(script, holder, NEW, FeatureLevel.NINE);
+        restart(script, holder, NEW, PREVIOUS_LEVEL);
         for (int i = 0; i < 3; i++) {
             restart(script, script.node(i), NEW, UNSET);
         }
