@@ -74,7 +74,7 @@ final class FeatureLevelTest {
             var _ = announce(cluster, one, 1, NEW);
             var _ = announce(cluster, one, 2, NEW);
             assertThat(one.service.state().featureLevel()).isEqualTo(FeatureLevel.OLDEST_SERVED);
-            assertThat(fileVersion(one)).isEqualTo(10);
+            assertThat(fileVersion(one)).isEqualTo(11);
 
             var _ = announce(cluster, one, 3, NEW);
 
@@ -82,7 +82,7 @@ final class FeatureLevelTest {
                 ByteBuffer stored = ByteBuffer.wrap(ClusterCodec.encode(node.service.state()));
                 assertThat(ClusterCodec.decodeState(stored, List.of()).featureLevel())
                         .isEqualTo(FeatureLevel.CURRENT);
-                assertThat(fileVersion(node)).isEqualTo(11);
+                assertThat(fileVersion(node)).isEqualTo(12);
             }
             assertThat(announce(cluster, one, 3, OLD).told("Refused"))
                     .contains(

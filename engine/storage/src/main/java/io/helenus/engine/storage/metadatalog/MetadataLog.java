@@ -18,7 +18,7 @@ public final class MetadataLog implements Closeable {
 
     private static final String TEMPORARY_NAME = NAME + ".tmp";
     private static final int MAGIC = 0x484D444C; // HMDL
-    private static final int VERSION = 11;
+    private static final int VERSION = 12; // the highest feature level plus 1
     private static final int VERSION_OF_INITIAL_LEVEL = 2; // later ones have the same layout
     private static final int VERSION_OF_ONE_NODE = 1; // had changes of the schema and no states
 

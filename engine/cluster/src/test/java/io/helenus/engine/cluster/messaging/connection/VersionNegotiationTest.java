@@ -52,7 +52,7 @@ final class VersionNegotiationTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"10, 10", "11, 11", "12, 11"})
+    @CsvSource({"11, 11", "12, 12", "13, 12"})
     void anInboundConnectionUsesTheLowerVersion(int offered, int chosen) throws Exception {
         Endpoint other = TestPeer.free("127.0.0.1");
         try (TestPeer node = TestPeer.start(TestPeer.free("127.0.0.1"));
@@ -120,7 +120,7 @@ final class VersionNegotiationTest {
                     TestPeer.Dropped dropped = sender.nextDropped();
                     assertThat(dropped.message().id()).isEqualTo(2);
                     assertThat(dropped.reason()).isEqualTo(DropReason.REFUSED);
-                    assertThat(dropped.text()).contains("supports only version 10");
+                    assertThat(dropped.text()).contains("supports only version " + OLDEST_PEER);
                 }
             }
             try (Socket old = new Socket(node.address().getAddress(), node.address().getPort())) {
@@ -211,9 +211,7 @@ final class VersionNegotiationTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "0, 0", "3, 3", "4, 4", "5, 5", "6, 6", "7, 7", "8, 8", "9, 9", "10, 10", "11, 11", "12, 11"
-    })
+    @CsvSource({"0, 0", "3, 3", "10, 10", "11, 11", "12, 12", "13, 12"})
     void streamingUsesTheLowerVersion(int offered, int chosen) {
         assertThat(Hello.versionOf(Hello.answer(Hello.ACCEPTED, offered).array()))
                 .isEqualTo(chosen);
