@@ -38,7 +38,7 @@ public record SettingNote(Outcome outcome, String name, String detail) {
     }
 
     /// Whether Cassandra's stock `commitlog_sync` was left out.
-    public boolean isIgnoredSync() {
+    private boolean isIgnoredSync() {
         return outcome == Outcome.IGNORED && name.equals(Setting.COMMITLOG_SYNC.name());
     }
 }

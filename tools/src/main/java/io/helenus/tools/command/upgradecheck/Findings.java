@@ -28,12 +28,6 @@ final class Findings {
         }
     }
 
-    void addIf(boolean applies, Break found, String subject) {
-        if (applies) {
-            add(found, subject);
-        }
-    }
-
     boolean requiresAction() {
         return !at(Break.Level.REQUIRED).isEmpty();
     }

@@ -1,8 +1,5 @@
 package io.helenus.tools.command.upgradecheck;
 
-import com.datastax.oss.driver.api.core.DefaultConsistencyLevel;
-import com.datastax.oss.driver.api.core.DriverException;
-import com.datastax.oss.driver.api.core.servererrors.UnauthorizedException;
 import io.helenus.engine.cluster.FeatureLevel;
 import io.helenus.engine.util.json.Json;
 import io.helenus.shell.ClientSecurity;
@@ -14,16 +11,7 @@ import io.helenus.tools.lib.cli.Command;
 import io.helenus.tools.lib.cli.Context;
 import io.helenus.tools.lib.cli.UsageErrors;
 import io.helenus.tools.lib.cli.UsageException;
-import io.helenus.tools.lib.client.CqlContact;
-import io.helenus.tools.lib.client.DriverFailures;
-import io.helenus.tools.lib.client.PagingOptions;
-import io.helenus.tools.lib.client.Retries;
-import io.helenus.tools.lib.roles.RoleReader;
-import io.helenus.tools.lib.rows.Endpoint;
-import io.helenus.tools.lib.scan.ScanLimits;
-import java.io.IOException;
 import java.io.PrintWriter;
-import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -37,8 +25,8 @@ import picocli.CommandLine.ParameterException;
 @CommandLine.Command(
         name = "helenus upgradecheck",
         description = {
-            "Lists the breaks of this release that affect a running cluster of release 1.3, each with its upgrade step. It reads the settings of all nodes, the schema, the roles, and the statements that the nodes have run since they started. It changes nothing.",
-            "With authentication, log in as a superuser. Exit codes: 0 nothing must be done before the upgrade, 1 something must, or the check has failed."
+            "Lists the breaks of this release that affect a running cluster of release 2.0, each with its upgrade step. It reads the feature level and the state of all nodes, and changes nothing.",
+            "Exit codes: 0 nothing must be done before the upgrade, 1 something must, or the check has failed."
         })
 public final class UpgradeCheckCommand implements Command {
     private static final int RESPONSE_MILLIS = 60_000;
@@ -55,7 +43,7 @@ public final class UpgradeCheckCommand implements Command {
             names = "--ignore",
             split = ",",
             paramLabel = "NAME",
-            description = "Leave out the findings that you have dealt with, such as open-node.")
+            description = "Leave out the findings that you have dealt with, such as topology.")
     private Set<Break> ignored = new HashSet<>();
 
     @Option(
@@ -67,8 +55,7 @@ public final class UpgradeCheckCommand implements Command {
     boolean help;
 
     @Override
-    public int run(List<String> arguments, Context context)
-            throws UsageException, InterruptedException {
+    public int run(List<String> arguments, Context context) throws UsageException {
         PrintWriter out = context.outWriter();
         PrintWriter err = context.errWriter();
         CommandLine line = new CommandLine(this).setExpandAtFiles(false).setErr(err);
@@ -103,8 +90,7 @@ public final class UpgradeCheckCommand implements Command {
     }
 
     /// @return the report's last paragraph
-    private String checkCluster(CommandLine line, Findings findings)
-            throws AdminFailure, InterruptedException {
+    private String checkCluster(CommandLine line, Findings findings) throws AdminFailure {
         ClientSecurity security = connection.security(line);
         AdminClient admin = connection.client(line, security).withTimeout(RESPONSE_MILLIS);
         Json.Members upgrade = admin.get("/v1/upgrade");
@@ -117,51 +103,31 @@ public final class UpgradeCheckCommand implements Command {
             findings.add(Break.FEATURE_LEVEL, upgrade.text("summary"));
             return "Repeat the check at feature level %s.".formatted(FeatureLevel.OLDEST_SERVED);
         }
-        ClusterFacts cluster = ClusterFacts.read(admin, findings);
-        new NodeChecks(cluster, findings).run(!files.isEmpty());
-        checkWithCql(connection.cqlAddress(line, null, admin), security, cluster, findings);
-        return ("Nodes of release 1.3 checked: %s. Recorded statements: %s. %s%n"
-                        + "The check cannot see scripts, values, client clocks or embedded nodes: read the breaks without a name in manual/changelog.md.")
+        int nodes = checkTopology(admin.get("/v1/status"), findings);
+        return ("Nodes checked: %s. %s%n"
+                        + "The check cannot see scripts, values or embedded nodes: read the breaks without a name in manual/changelog.md.")
                 .formatted(
-                        cluster.nodes().size(),
-                        cluster.statements().size(),
+                        nodes,
                         findings.requiresAction()
                                 ? "Take the steps under the first heading before you upgrade."
                                 : "No finding stops the upgrade.");
     }
 
-    private static void checkWithCql(
-            InetSocketAddress address,
-            ClientSecurity security,
-            ClusterFacts cluster,
-            Findings findings)
-            throws InterruptedException {
-        try (CqlContact contact = CqlContact.connect(address, security)) {
-            var pages = new PagingOptions(DefaultConsistencyLevel.ONE, new Retries(0, _ -> {}));
-            Endpoint endpoint =
-                    Endpoint.ofHelenus(contact.session(), security, pages, new ScanLimits());
-            Catalog catalog = Catalog.read(endpoint, findings);
-            new SchemaChecks(cluster, catalog, findings).run();
-            new StatementChecks(cluster, catalog, findings).run();
-            if (cluster.anyNode(NodeFacts::hasAuthenticator)) {
-                new RoleChecks(
-                                cluster,
-                                catalog,
-                                new RoleReader(endpoint, _ -> true).read(_ -> {}),
-                                findings)
-                        .run();
+    /// @return the number of nodes
+    private static int checkTopology(Json.Members status, Findings findings) {
+        List<Json.Members> nodes =
+                status.objects("datacenters").stream()
+                        .flatMap(datacenter -> datacenter.objects("nodes").stream())
+                        .toList();
+        for (Json.Members node : nodes) {
+            String liveness = node.text("status");
+            String state = node.text("state");
+            if (!liveness.equals("UP") || !state.equals("NORMAL")) {
+                findings.add(
+                        Break.TOPOLOGY,
+                        "%s is %s and %s".formatted(node.text("address"), liveness, state));
             }
-        } catch (UnauthorizedException e) {
-            findings.add(
-                    Break.INCOMPLETE,
-                    "the roles cannot be read; log in as a superuser: " + e.getMessage());
-        } catch (DriverException e) {
-            findings.add(
-                    Break.INCOMPLETE,
-                    "the schema or the roles cannot be read: " + DriverFailures.describe(e));
-        } catch (IOException e) {
-            findings.add(
-                    Break.INCOMPLETE, "the schema and the roles cannot be read: " + e.getMessage());
         }
+        return nodes.size();
     }
 }

@@ -21,16 +21,17 @@ class BreakTest {
         String changelog =
                 Files.readString(
                         Path.of(System.getProperty("helenus.root"), "tools/manual/changelog.md"));
+        String latestRelease = changelog.split("\n## ", -1)[1];
         List<String> named =
                 LAST_CELL
-                        .matcher(changelog)
+                        .matcher(latestRelease)
                         .results()
                         .flatMap(cell -> Stream.of(cell.group(1).replace("`", "").split(", ")))
                         .distinct()
                         .toList();
 
-        // These two are states of the cluster, which the upgrade page describes.
-        EnumSet<Break> changes = EnumSet.complementOf(EnumSet.of(Break.INCOMPLETE, Break.TOPOLOGY));
+        // These two apply to every upgrade, and the upgrade page describes them.
+        EnumSet<Break> changes = EnumSet.complementOf(EnumSet.of(Break.TOPOLOGY, Break.REFUSED_SETTINGS));
         assertThat(named)
                 .containsExactlyInAnyOrderElementsOf(
                         changes.stream().map(Break::toString).toList());
