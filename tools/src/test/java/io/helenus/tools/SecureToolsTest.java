@@ -341,7 +341,12 @@ class SecureToolsTest {
                         .doesNotContain("hidden_column");
             }
         }
-        assertThat(exchange(storagePort, hello(MessagingVersion.CURRENT), frame(START, "01"), open))
+        assertThat(
+                        exchange(
+                                storagePort,
+                                hello(MessagingVersion.CURRENT),
+                                frame(START, "0101"),
+                                open))
                 .contains("before the previous one was answered");
         assertThat(
                         exchange(

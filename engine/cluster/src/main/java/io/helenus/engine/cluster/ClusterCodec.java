@@ -213,16 +213,16 @@ public final class ClusterCodec {
         PagingKey key = state.roles().pagingKey();
         boolean hasJobs =
                 !state.automation().jobs().isEmpty() || !state.operations().handovers().isEmpty();
-        assert !hasJobs || state.featureLevel() >= FeatureLevel.TEN;
+        assert !hasJobs || state.featureLevel() >= FeatureLevel.JOBS;
         boolean hasSettings =
                 hasJobs
                         || !state.settings().entries().isEmpty()
                         || !state.operations().failovers().isEmpty();
-        assert !hasSettings || state.featureLevel() >= FeatureLevel.NINE;
+        assert !hasSettings || state.featureLevel() >= FeatureLevel.CLUSTER_SETTINGS;
         boolean owes = hasSettings || !state.automation().obligations().isEmpty();
-        assert !owes || state.featureLevel() >= FeatureLevel.EIGHT;
+        assert !owes || state.featureLevel() >= FeatureLevel.OBLIGATIONS;
         boolean hasKeys = owes || key != null || !state.roles().accessKeys().isEmpty();
-        assert !hasKeys || state.featureLevel() >= FeatureLevel.SEVEN;
+        assert !hasKeys || state.featureLevel() >= FeatureLevel.ROLE_KEYS;
         int format = hasKeys ? KEYS_STATE_FORMAT : stateFormat(state.featureLevel());
         if (owes) {
             format = hasSettings ? SETTINGS_STATE_FORMAT : OBLIGATIONS_STATE_FORMAT;
@@ -242,10 +242,10 @@ public final class ClusterCodec {
                 .bytes(StoredSchema.encode(state.schema()))
                 .bool(state.hasRowsPlaced())
                 .map(state.relocations(), ClusterOutput::text, ClusterCodec::relocation);
-        if (state.featureLevel() >= FeatureLevel.THREE) {
+        if (state.featureLevel() >= FeatureLevel.TOPOLOGY_OPERATIONS) {
             writeLevelThree(all, state);
         }
-        if (state.featureLevel() >= FeatureLevel.SIX) {
+        if (state.featureLevel() >= FeatureLevel.AUTOMATION) {
             TopologyCodec.writeAutomation(all, state.automation(), owes);
         }
         if (hasKeys) {
@@ -329,15 +329,17 @@ public final class ClusterCodec {
         int featureLevel = format > INITIAL_STATE_FORMAT ? featureLevel(in) : FeatureLevel.INITIAL;
         boolean lacksAutomation =
                 format == LEVEL_THREE_STATE_FORMAT && featureLevel == FeatureLevel.SIX;
-        boolean hasJobs = format == JOBS_STATE_FORMAT && featureLevel >= FeatureLevel.TEN;
+        boolean hasJobs = format == JOBS_STATE_FORMAT && featureLevel >= FeatureLevel.JOBS;
         boolean hasSettings =
-                hasJobs || (format == SETTINGS_STATE_FORMAT && featureLevel >= FeatureLevel.NINE);
+                hasJobs
+                        || (format == SETTINGS_STATE_FORMAT
+                                && featureLevel >= FeatureLevel.CLUSTER_SETTINGS);
         boolean owes =
                 hasSettings
                         || (format == OBLIGATIONS_STATE_FORMAT
-                                && featureLevel >= FeatureLevel.EIGHT);
+                                && featureLevel >= FeatureLevel.OBLIGATIONS);
         boolean hasKeys =
-                owes || (format == KEYS_STATE_FORMAT && featureLevel >= FeatureLevel.SEVEN);
+                owes || (format == KEYS_STATE_FORMAT && featureLevel >= FeatureLevel.ROLE_KEYS);
         if (format > INITIAL_STATE_FORMAT
                 && format != stateFormat(featureLevel)
                 && !hasKeys
@@ -367,7 +369,7 @@ public final class ClusterCodec {
         in.requireAscending("proposals", recent.stream().map(Map.Entry::getValue).toList());
         Schema schema = schema(in, views);
         DataPlacement rows = format > 1 ? rows(in) : new DataPlacement(false, new TreeMap<>());
-        boolean isLevelThree = featureLevel >= FeatureLevel.THREE;
+        boolean isLevelThree = featureLevel >= FeatureLevel.TOPOLOGY_OPERATIONS;
         TopologyOperations operations =
                 isLevelThree ? TopologyCodec.readOperations(in) : TopologyOperations.NONE;
         RoleCatalog roles = isLevelThree ? RoleCodec.readCatalog(in) : RoleCatalog.EMPTY;

@@ -185,7 +185,7 @@ final class ClusterEdit {
     /// A node that goes without a handover takes its hints and repair requests with it. Nothing else records for which nodes they
     /// were, so all others repair themselves.
     void oweRepairsFor(UUID gone) {
-        if (featureLevel >= FeatureLevel.NINE) {
+        if (featureLevel >= FeatureLevel.REPAIR_AFTER_LOSS) {
             nodes.keySet().stream()
                     .filter(host -> !host.equals(gone))
                     .forEach(host -> owe(Obligation.Kind.REPAIR_REQUEST.of(host)));
@@ -193,7 +193,7 @@ final class ClusterEdit {
     }
 
     private void oweEvent(Obligation.Kind kind, @Nullable TableSchema table) {
-        if (featureLevel >= FeatureLevel.EIGHT
+        if (featureLevel >= FeatureLevel.OBLIGATIONS
                 && table != null
                 && table.changeLog() != null
                 && !table.isIncomplete()) {

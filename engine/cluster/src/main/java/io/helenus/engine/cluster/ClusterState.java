@@ -314,7 +314,7 @@ public final class ClusterState {
     /// replicas. Streaming would finish without them, and leave an incomplete table. None below feature level 10, whose entries
     /// must replay as they did.
     public List<ReplicationGroup> cancelledByFailover(String datacenter) {
-        return featureLevel < FeatureLevel.TEN
+        return featureLevel < FeatureLevel.FAILOVER_CHECKS
                 ? List.of()
                 : relocatingGroups().stream()
                         .filter(group -> !readBy(group).equals(group.replication()))

@@ -1,7 +1,6 @@
 package io.helenus.engine.cluster;
 
 import io.helenus.engine.cluster.auth.RoleChange;
-import io.helenus.engine.schema.SchemaCodec;
 import io.helenus.engine.schema.SchemaTransformation;
 import io.helenus.engine.storage.metadatalog.Obligation;
 import io.helenus.gossip.Endpoint;
@@ -31,32 +30,15 @@ public sealed interface ClusterTransformation {
 
     /// Adds, replaces and removes [Automation#jobs].
     record ChangeJobs(Map<String, String> stored, List<String> removed)
-            implements ClusterTransformation {
-        @Override
-        public int requiredFeatureLevel() {
-            return FeatureLevel.TEN;
-        }
-    }
+            implements ClusterTransformation {}
 
     /// A change of the schema.
-    record ChangeSchema(SchemaTransformation change) implements ClusterTransformation {
-        @Override
-        public int requiredFeatureLevel() {
-            return SchemaCodec.needsFormat7(change) ? FeatureLevel.TEN : FeatureLevel.INITIAL;
-        }
-    }
+    record ChangeSchema(SchemaTransformation change) implements ClusterTransformation {}
 
     /// Changes of the roles, applied together.
     record ChangeRoles(List<RoleChange> changes) implements ClusterTransformation {
         public ChangeRoles {
             changes = List.copyOf(changes);
-        }
-
-        @Override
-        public int requiredFeatureLevel() {
-            return changes.stream().anyMatch(RoleCodec::needsLevelTen)
-                    ? FeatureLevel.TEN
-                    : FeatureLevel.INITIAL;
         }
     }
 
@@ -159,12 +141,7 @@ public sealed interface ClusterTransformation {
     record RestoreReplicas(String datacenter, String group) implements FailoverStep {}
 
     /// A change of a [Handover]. Any member of a group stands for all.
-    sealed interface HandoverChange extends ClusterTransformation {
-        @Override
-        default int requiredFeatureLevel() {
-            return FeatureLevel.TEN;
-        }
-    }
+    sealed interface HandoverChange extends ClusterTransformation {}
 
     /// Starts an operation with no pending replicas, so that it can take its ranges in steps.
     record InSteps(ClusterTransformation start) implements HandoverChange {

@@ -44,6 +44,66 @@ public final class FeatureLevel {
     /// The level of the previous release. A node creates no services below it, so they need no tests of older levels.
     public static final int OLDEST_SERVED = TEN;
 
+    // Gates of earlier releases. Old metadata must decode and replay as it did, and a node at the
+    // start barrier must store only what the release of its level can read.
+
+    /// The state has [TopologyOperations].
+    public static final int TOPOLOGY_OPERATIONS = THREE;
+
+    /// The state has [Automation].
+    public static final int AUTOMATION = SIX;
+
+    /// A replication change is refused if it would abandon acknowledged writes.
+    public static final int CHECKED_REPLICATION_CHANGES = SIX;
+
+    /// The state remembers a node that was removed while it joined.
+    public static final int DROPPED_JOINS = SIX;
+
+    /// The archive records keyspace definitions, roles and cleanups.
+    public static final int CLUSTER_ARCHIVE = SIX;
+
+    /// The archive records metadata epochs and the parent of a timeline.
+    public static final int ARCHIVE_HISTORIES = SEVEN;
+
+    /// The state has access keys and the key for paging states.
+    public static final int ROLE_KEYS = SEVEN;
+
+    /// Every release that can open a node's data keeps the file of its counter shards current.
+    public static final int COUNTER_SHARD_FILE = SEVEN;
+
+    /// The state has obligations, starting with the events of change feeds.
+    public static final int OBLIGATIONS = EIGHT;
+
+    /// The archive rotates its head.
+    public static final int ARCHIVE_HEAD_ROTATION = EIGHT;
+
+    /// The state has settings and failovers.
+    public static final int CLUSTER_SETTINGS = NINE;
+
+    /// The loss of a node makes all others repair themselves.
+    public static final int REPAIR_AFTER_LOSS = NINE;
+
+    /// Large manifests, `verified` files and archive catalogs are extended by edits instead of being rewritten.
+    public static final int APPENDED_EDITS = NINE;
+
+    /// The archive replaces the link of an uploaded SSTable by a `.stored` file.
+    public static final int RELEASED_ARCHIVE_LINKS = NINE;
+
+    /// The state has jobs and handovers.
+    public static final int JOBS = TEN;
+
+    /// Topology and replication changes take the data of failed-over data centres into account.
+    public static final int FAILOVER_CHECKS = TEN;
+
+    /// The change log of a failed-over region's copy has all that its relay has passed, so a failback can merge it.
+    public static final int MERGEABLE_CHANGE_LOGS = TEN;
+
+    /// Log entries derive the obligations to build and repair views.
+    public static final int VIEW_OBLIGATIONS = TEN;
+
+    /// Dropping a column takes a snapshot.
+    public static final int COLUMN_SNAPSHOTS = TEN;
+
     private FeatureLevel() {}
 
     public static boolean isServed(int level) {

@@ -112,7 +112,7 @@ final class ReplicationEdit {
         }
         boolean isOnRing = rows.areOnRing() && edit.nodes().size() > 1 && !is.isSystem();
         // Entries of lower levels were accepted without the check, and must replay the same way.
-        if (isOnRing && edit.featureLevel() >= FeatureLevel.SIX) {
+        if (isOnRing && edit.featureLevel() >= FeatureLevel.CHECKED_REPLICATION_CHANGES) {
             TopologyOperations operations = topology.operations();
             List<ClusterNode> nodes =
                     edit.nodes().values().stream()
@@ -120,7 +120,7 @@ final class ReplicationEdit {
                             .toList();
             boolean isRevertedByFailover =
                     !isAway
-                            && edit.featureLevel() >= FeatureLevel.TEN
+                            && edit.featureLevel() >= FeatureLevel.FAILOVER_CHECKS
                             && operations.failovers().keySet().stream()
                                     .anyMatch(lost -> before.factorIn(lost) > 0);
             if (!isRevertedByFailover) {

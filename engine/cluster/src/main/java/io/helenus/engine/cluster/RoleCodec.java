@@ -62,14 +62,6 @@ public final class RoleCodec {
 
     private RoleCodec() {}
 
-    /// Whether release 1.3 cannot read the change.
-    static boolean needsLevelTen(RoleChange change) {
-        return change instanceof RoleChange.GrantKeys
-                || change instanceof RoleChange.RevokeKeys
-                || (change instanceof RoleChange.PutRole(Role role)
-                        && !role.attributes().isEmpty());
-    }
-
     private static boolean hasValidity(Role role) {
         return !role.validity().equals(PasswordValidity.UNLIMITED);
     }

@@ -189,7 +189,7 @@ final class TopologyEdit {
 
     /// None below feature level 10, whose entries must replay as they did.
     private List<ReplicationGroup> groupsOnlyIn(String datacenter) {
-        return before.featureLevel() < FeatureLevel.TEN
+        return before.featureLevel() < FeatureLevel.FAILOVER_CHECKS
                 ? List.of()
                 : before.placedGroups().stream()
                         .filter(group -> before.isOnlyIn(group, datacenter))
@@ -262,7 +262,9 @@ final class TopologyEdit {
     /// New replicas of a group whose rows are all in a failed-over data centre would have no source, and serve empty tables.
     void requireSource(ReplicationGroup group) {
         String datacenter =
-                before.featureLevel() < FeatureLevel.TEN ? null : before.awaitedDatacenter(group);
+                before.featureLevel() < FeatureLevel.FAILOVER_CHECKS
+                        ? null
+                        : before.awaitedDatacenter(group);
         if (datacenter != null) {
             throw new InvalidTransformationException(
                     "Cannot change the replication of %1$s: only data centre %2$s has its rows, and is failed over. Run 'nodetool failback %2$s' first"
@@ -344,7 +346,8 @@ final class TopologyEdit {
             onLoss(node.hostId());
         }
         abortEpochs.remove(node.hostId());
-        if (node.state() == NodeState.JOINING && before.featureLevel() >= FeatureLevel.SIX) {
+        if (node.state() == NodeState.JOINING
+                && before.featureLevel() >= FeatureLevel.DROPPED_JOINS) {
             rememberDropped(node);
         }
         if (inProgress.remove(node.hostId()) instanceof NodeOperation.Replacement(UUID deadId)) {

@@ -16,7 +16,7 @@ final class ViewObligations {
 
     /// The automation of the state that an edit produces.
     static Automation after(ClusterState before, ClusterEdit edit) {
-        if (edit.featureLevel() < FeatureLevel.TEN) {
+        if (edit.featureLevel() < FeatureLevel.VIEW_OBLIGATIONS) {
             return edit.automation();
         }
         return edit.automation().withObligations(owed -> update(owed, before, edit));

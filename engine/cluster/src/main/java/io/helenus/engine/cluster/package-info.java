@@ -78,7 +78,7 @@
 /// | a field of the state | write it only in the format of its level, and give it a default below |
 /// | a table option, or a key of `compaction` or `compression` | return its level from `ChangeSchema.requiredFeatureLevel()` |
 /// | an SSTable version | give it a level in `FormatLevels` |
-/// | behaviour that all nodes must share | test `state.featureLevel()` |
+/// | behaviour that all nodes must share | compare `state.featureLevel()` with a constant of `FeatureLevel` that names the feature |
 ///
 /// Add a level, or an internode version, only if the current one has been released.
 ///

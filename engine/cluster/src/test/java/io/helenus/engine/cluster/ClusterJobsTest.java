@@ -2,7 +2,6 @@ package io.helenus.engine.cluster;
 
 import static io.helenus.engine.cluster.ClusterFixture.apply;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.helenus.engine.GoldenFile;
 import io.helenus.engine.cluster.ClusterTransformation.ChangeJobs;
@@ -39,11 +38,5 @@ final class ClusterJobsTest {
         assertThat(ClusterCodec.decodeState(ByteBuffer.wrap(stored), List.of()).automation().jobs())
                 .isEqualTo(Map.of("2", "[]"));
         assertThat(ClusterCodec.decode(ByteBuffer.wrap(change), state.schema())).isEqualTo(REPLACE);
-    }
-
-    @Test
-    void thePreviousReleaseNeverSeesOne() {
-        assertThatThrownBy(() -> apply(cluster(FeatureLevel.NINE), ADD))
-                .hasMessageContaining("feature level");
     }
 }

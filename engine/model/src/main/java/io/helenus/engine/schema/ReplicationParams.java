@@ -75,9 +75,6 @@ public record ReplicationParams(
     /// The name of [#autoFactor] in CQL and in storage. Like `sloppy_quorum`, it is not in the map that clients see.
     public static final String AUTO_FACTOR = "auto_replication_factor";
 
-    /// The feature level from which all nodes can read [#AUTO_FACTOR].
-    public static final int AUTO_FACTOR_LEVEL = 10;
-
     /// Starts the stored value of [#AUTO_FACTOR], which a data centre of that name therefore cannot have.
     private static final String UP_TO = "up to ";
 

@@ -202,11 +202,6 @@ public final class SchemaCodec {
         return out.toBytes();
     }
 
-    /// Whether only nodes that support feature level 10 can decode the transformation.
-    public static boolean needsFormat7(SchemaTransformation transformation) {
-        return format(transformation) >= FORMAT_7;
-    }
-
     static boolean hasAdditions(int format) {
         return format != FORMAT_1;
     }

@@ -150,8 +150,7 @@ final class PurgeDeadline {
     /// A failure must not end the planning, because a full disk needs its sweeps.
     private void save(long now) {
         try {
-            boolean mayStoreTime = store.settings().erasure().isAtLevelTen().getAsBoolean();
-            rewriteManifest(store, mayStoreTime ? lastSeconds : 0);
+            rewriteManifest(store, lastSeconds);
             isSaved = true;
         } catch (IOException e) {
             saveAtSeconds = now + RETRY_SECONDS;

@@ -5,7 +5,6 @@ import io.helenus.sstable.model.PurgingCursor;
 import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowReader;
 import java.util.Collection;
-import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /// Which deleted data of a table leaves the disk early: all of it within the option `purge_within_seconds`, and the values of dead view
@@ -13,15 +12,10 @@ import java.util.function.LongSupplier;
 ///
 /// @param withinSeconds 0 for no bound
 /// @param deciding see [io.helenus.sstable.model.PurgeRules#deciding]
-/// @param isAtLevelTen whether the cluster has that feature level
 /// @param deadRowSeconds how long a dead view row may keep its values before a returning base row could revive a deleted one; 0 for no
 ///     bound. It changes with the ring
-public record Erasure(
-        long withinSeconds,
-        int deciding,
-        BooleanSupplier isAtLevelTen,
-        LongSupplier deadRowSeconds) {
-    public static final Erasure NONE = new Erasure(0, RowReader.ALL, () -> false, () -> 0);
+public record Erasure(long withinSeconds, int deciding, LongSupplier deadRowSeconds) {
+    public static final Erasure NONE = new Erasure(0, RowReader.ALL, () -> 0);
 
     /// The bound of the files that these tables share; 0 if none of them has one.
     public static long shortestSeconds(Collection<TableStore> tables) {
@@ -44,10 +38,9 @@ public record Erasure(
                 : Math.max(withinSeconds, deadRows);
     }
 
-    /// Whether the table is a view whose dead rows lose their values without a grace period. A node of release 1.3 would see them as
-    /// missing and repair them, which only a bound is worth.
+    /// Whether the table is a view whose dead rows lose their values without a grace period.
     public boolean purgesDeadViewRows() {
-        return deciding != RowReader.ALL && (isBounded() || isAtLevelTen.getAsBoolean());
+        return deciding != RowReader.ALL;
     }
 
     /// Applies [DeadViewRows] for repair. Replicas that compact at different times would otherwise restore each other's values.

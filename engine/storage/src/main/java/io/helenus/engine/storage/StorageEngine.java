@@ -82,7 +82,7 @@ public final class StorageEngine implements AutoCloseable {
     private volatile long replayedMutations;
     private volatile Executor replayWorkers = Runnable::run;
     private volatile boolean backingUp;
-    private volatile BooleanSupplier isAtLevelNine = () -> false;
+    private volatile BooleanSupplier mayAppendEdits = () -> false;
     private final Snapshots snapshots;
     private final LogErasure logErasure = new LogErasure(this);
     private volatile UnloggedChanges unlogged = UnloggedChanges.IGNORED;
@@ -135,13 +135,14 @@ public final class StorageEngine implements AutoCloseable {
         return snapshots;
     }
 
-    /// @param isAllowed whether the feature level allows manifest seals and appends to `verified`; must not block
-    public void useLevelNineFormatsWhen(BooleanSupplier isAllowed) {
-        isAtLevelNine = isAllowed;
+    /// @param isAllowed whether the feature level allows manifest seals and appends to `verified`. It may not during
+    ///     the commit log replay of an older release. Must not block
+    public void appendEditsWhen(BooleanSupplier isAllowed) {
+        mayAppendEdits = isAllowed;
     }
 
-    boolean usesLevelNineFormats() {
-        return isAtLevelNine.getAsBoolean();
+    boolean mayAppendEdits() {
+        return mayAppendEdits.getAsBoolean();
     }
 
     /// Whether flushed files are also kept in `backups`, until they are deleted there by hand.

@@ -101,7 +101,7 @@ public final class TableStore {
                         engine.resources(),
                         directory,
                         manifest,
-                        engine::usesLevelNineFormats,
+                        engine::mayAppendEdits,
                         events,
                         createMemtable());
         flusher = new TableFlusher(this);
@@ -112,7 +112,7 @@ public final class TableStore {
         copies = new SnapshotWriter(this, files);
         verification =
                 new TableVerification(
-                        tracker, name.id(), flusher::isTruncating, engine::usesLevelNineFormats);
+                        tracker, name.id(), flusher::isTruncating, engine::mayAppendEdits);
     }
 
     /// Opens the files that the manifest names and puts aside those that it does not. If it fails, nothing

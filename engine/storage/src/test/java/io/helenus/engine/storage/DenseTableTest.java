@@ -138,7 +138,7 @@ class DenseTableTest {
                 .alter(
                         Altered.withErasure(
                                 t.table().settings(),
-                                new Erasure(seconds, RowReader.ALL, () -> true, () -> 0)));
+                                new Erasure(seconds, RowReader.ALL, () -> 0)));
     }
 
     private void flush() {

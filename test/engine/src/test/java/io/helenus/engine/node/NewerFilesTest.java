@@ -117,7 +117,7 @@ class NewerFilesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"metadata, 11", "prepared, 1"})
+    @CsvSource({"metadata, 12", "prepared, 1"})
     void metadataOfALaterReleaseEndTheStart(String name, int readable) throws IOException {
         Path path = file("metadata/" + name + "[.]log");
         makeLater(path, 4, 16);

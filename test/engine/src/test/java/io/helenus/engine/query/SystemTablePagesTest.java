@@ -6,11 +6,9 @@ import com.sun.management.ThreadMXBean;
 import io.helenus.engine.Helenus;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.zip.CRC32C;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -100,21 +98,6 @@ class SystemTablePagesTest {
         Answer first = node.query(query, 1, null);
         node.run("DROP TABLE changing.a");
         assertThat(node.query(query, 5, first.pagingState()).lines()).endsWith(": 'b'", ": 'c'");
-    }
-
-    /// That release has version 1, and the number of preceding rows as the key index.
-    @Test
-    void aPagingStateOfRelease13IsResumed() {
-        ByteBuffer state = ByteBuffer.wrap(node.query(COLUMNS, 7, null).pagingState());
-        assertThat(state.get(0)).as("release 1.3 would misread it").isNotEqualTo((byte) 1);
-        state.put(0, (byte) 1).putInt(17, 7);
-        int end = state.capacity() - Integer.BYTES;
-        CRC32C checksum = new CRC32C();
-        checksum.update(state.array(), 0, end);
-        state.putInt(end, (int) checksum.getValue());
-
-        assertThat(node.query(COLUMNS, 7, state.array()).lines().subList(1, 8))
-                .isEqualTo(rows(COLUMNS, 0).subList(7, 14));
     }
 
     /// The node executes these reads on the calling thread.

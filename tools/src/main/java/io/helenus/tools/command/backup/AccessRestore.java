@@ -161,7 +161,7 @@ record AccessRestore(
                 && (resource.kind() != Resource.Kind.TABLE || resource.name().equals(table.name()));
     }
 
-    /// True also if the cluster does not say, like release 1.3, or if the session may not read it.
+    /// True also if the session may not read the count.
     boolean mayHaveDroppedRole() throws IOException {
         List<Row> count =
                 cluster.rows(

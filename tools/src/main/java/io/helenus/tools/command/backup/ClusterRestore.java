@@ -155,8 +155,7 @@ record ClusterRestore(
         return new AccessRestore.Source(
                 definitions.roles(),
                 settings,
-                plan.get("has_history") == null
-                        || plan.bool("has_history"), // release 1.3 does not say
+                plan.bool("has_history"),
                 hasKeys ? parameters(resolved) : null);
     }
 
@@ -207,7 +206,6 @@ record ClusterRestore(
         return as == null || as.isNameOf(source) ? source : as.renamed(source);
     }
 
-    /// Release 1.3 refuses the parameter, so it is absent unless it is needed.
     private Json.Members withTarget(Json.Members parameters) {
         TargetName as = options.as();
         return as == null ? parameters : parameters.put("as", as.parameter());
@@ -216,7 +214,7 @@ record ClusterRestore(
     private Json.Members parameters(Source source) {
         StoreLocation location = source.location();
         Json.Members parameters = Json.object();
-        if (!cluster.datacenters().isEmpty()) { // release 1.3 refuses the parameter
+        if (!cluster.datacenters().isEmpty()) {
             parameters =
                     parameters.putTexts(
                             "map_dc",

@@ -35,7 +35,7 @@ final class StreamReport {
                     new Json.Items(
                             List.copyOf(node.get("/v1/operations/handovers").objects(HANDOVERS))));
         } catch (AdminFailure _) {
-            return extended; // a node without a storage port, or of release 1.3, lacks a route
+            return extended; // a node without a storage port lacks a route
         }
     }
 

@@ -83,7 +83,6 @@ record StreamDefinition(String table, List<String> keys, ItemStream stream) {
                             row(SimpleStatement.newInstance(cql, name.keyspace(), name.name()))
                                     .getMap(0, String.class, ByteBuffer.class));
             int ttl = (int) number(extensions.get("cdc.ttl"));
-            // Nodes of 1.3 omit the time, which is only the label in the stream's ARN.
             long enabledMicros = number(extensions.get(ChangeFeedOption.ENABLED_AT_EXTENSION));
             return ttl == 0
                     ? ChangeFeedOption.OFF

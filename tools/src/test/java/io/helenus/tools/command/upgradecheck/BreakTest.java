@@ -31,7 +31,8 @@ class BreakTest {
                         .toList();
 
         // These two apply to every upgrade, and the upgrade page describes them.
-        EnumSet<Break> changes = EnumSet.complementOf(EnumSet.of(Break.TOPOLOGY, Break.REFUSED_SETTINGS));
+        EnumSet<Break> changes =
+                EnumSet.complementOf(EnumSet.of(Break.TOPOLOGY, Break.REFUSED_SETTINGS));
         assertThat(named)
                 .containsExactlyInAnyOrderElementsOf(
                         changes.stream().map(Break::toString).toList());

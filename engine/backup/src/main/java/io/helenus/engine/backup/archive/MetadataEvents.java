@@ -110,10 +110,10 @@ final class MetadataEvents {
         tables.keySet().forEach(id -> added.add(new TableDrop(time, id, state.epoch())));
         keyspaces.keySet().forEach(name -> added.add(new KeyspaceDrop(time, name)));
         // Below that level, a node of an earlier release may have to read this catalog.
-        if (state.featureLevel() >= FeatureLevel.SIX) {
+        if (state.featureLevel() >= FeatureLevel.CLUSTER_ARCHIVE) {
             compareParts();
         }
-        if (state.featureLevel() >= FeatureLevel.SEVEN && state.epoch() != epoch) {
+        if (state.featureLevel() >= FeatureLevel.ARCHIVE_HISTORIES && state.epoch() != epoch) {
             added.add(
                     new MetadataEpoch(
                             time,

@@ -59,7 +59,7 @@ final class Recorder implements UnloggedChanges {
                 new ArchiveDirectory(
                         environment.storage().files(),
                         environment.directory(),
-                        this::isAtLevelNine);
+                        () -> hasLevel(FeatureLevel.APPENDED_EDITS));
         try {
             saved = directory.load();
         } catch (IOException | RuntimeException e) {
@@ -146,17 +146,16 @@ final class Recorder implements UnloggedChanges {
 
     /// Release 1.2 could not finish such a base after a rollback.
     boolean mayReleaseLinks() {
-        return isAtLevelNine();
-    }
-
-    private boolean isAtLevelNine() {
-        ClusterState known = state;
-        return known != null && known.featureLevel() >= FeatureLevel.NINE;
+        return hasLevel(FeatureLevel.RELEASED_ARCHIVE_LINKS);
     }
 
     boolean mayRotateHead() {
+        return hasLevel(FeatureLevel.ARCHIVE_HEAD_ROTATION);
+    }
+
+    private boolean hasLevel(int level) {
         ClusterState known = state;
-        return known != null && known.featureLevel() >= FeatureLevel.EIGHT;
+        return known != null && known.featureLevel() >= level;
     }
 
     boolean isMember(UUID host) {
@@ -225,7 +224,7 @@ final class Recorder implements UnloggedChanges {
                 previous != null
                                 && previous.id().cluster().equals(id.cluster())
                                 && previous.id().host().equals(id.host())
-                                && latest.featureLevel() >= FeatureLevel.SEVEN
+                                && latest.featureLevel() >= FeatureLevel.ARCHIVE_HISTORIES
                         ? List.of(previous.asParent(now, isRollback))
                         : List.of();
         Timeline next =
@@ -296,7 +295,7 @@ final class Recorder implements UnloggedChanges {
         ClusterState known = state;
         if (current == null
                 || known == null
-                || known.featureLevel() < FeatureLevel.SIX
+                || known.featureLevel() < FeatureLevel.CLUSTER_ARCHIVE
                 || statusOf(current, table) == null) {
             return;
         }

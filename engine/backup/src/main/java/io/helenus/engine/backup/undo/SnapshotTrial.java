@@ -3,7 +3,6 @@ package io.helenus.engine.backup.undo;
 import io.helenus.engine.cluster.fanout.FanOut;
 import io.helenus.engine.cluster.fanout.JsonPayload;
 import io.helenus.engine.cluster.fanout.Responses.Cause;
-import io.helenus.engine.cluster.messaging.MessagingVersion;
 import io.helenus.engine.cluster.messaging.Verb;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.storage.AutoSnapshots;
@@ -30,16 +29,10 @@ public final class SnapshotTrial {
     public SnapshotTrial(FanOut.Peers peers, StorageEngine storage, Executor threads) {
         this.storage = storage;
         this.threads = threads;
-        nodes =
-                new FanOut(
-                        peers,
-                        Verb.SNAPSHOT_TRIAL,
-                        MessagingVersion.V11,
-                        threads,
-                        this::tryLocally);
+        nodes = new FanOut(peers, Verb.SNAPSHOT_TRIAL, threads, this::tryLocally);
     }
 
-    /// A node that is down or of release 1.3 is left out. It protects its data itself, when it applies the change.
+    /// A node that is down is left out. It protects its data itself, when it applies the change.
     ///
     /// @return what has failed, for each live node that has not confirmed its snapshots
     public CompletionStage<List<String>> run(List<TableSchema> tables) {

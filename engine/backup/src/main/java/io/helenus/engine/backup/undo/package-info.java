@@ -20,7 +20,7 @@
 ///
 /// # Messages
 ///
-/// Both need internode version 11. Their payloads are JSON.
+/// Their payloads are JSON.
 ///
 /// | verb | request | response |
 /// |---|---|---|

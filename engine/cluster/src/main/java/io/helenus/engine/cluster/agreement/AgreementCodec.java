@@ -32,10 +32,6 @@ public final class AgreementCodec {
 
     static final int STATE_BYTES_MAX = 72 << 20;
 
-    /// Release 1.3 sends it while it has neither a state nor a connection to the peer.
-    private static final int VERSION_WITHOUT_HASH = 1;
-
-    private static final int KIND_MAX_WITHOUT_HASH = 9;
     private static final UUID NONE = new UUID(0, 0);
 
     static {
@@ -109,7 +105,7 @@ public final class AgreementCodec {
         ClusterInput in = new ClusterInput(buffer);
         in.expectAtMost(MESSAGE_BYTES_MAX);
         int version = in.u8("the version");
-        if (version < VERSION_WITHOUT_HASH || version > VERSION) {
+        if (version != VERSION) {
             throw in.wrong("ends version %s, known here is %s".formatted(version, VERSION));
         }
         int kind = in.u8("the kind");
@@ -119,10 +115,7 @@ public final class AgreementCodec {
         if (epoch < 0) {
             throw in.wrong("ends the sender's epoch that is " + epoch);
         }
-        UUID hash = version > VERSION_WITHOUT_HASH ? in.uuid("the sender's hash") : NONE;
-        if (version == VERSION_WITHOUT_HASH && kind > KIND_MAX_WITHOUT_HASH) {
-            throw in.wrong("ends kind %s, which version %s does not have".formatted(kind, version));
-        }
+        UUID hash = in.uuid("the sender's hash");
         Body body = body(in, kind);
         in.expectEnd();
         return new AgreementMessage(

@@ -55,8 +55,7 @@
 ///
 /// **Forks.** Each message carries the hash of its sender's log, which chains all entries. A node that finds another hash at an
 /// epoch that it still has ignores the message, and `ForkDetector` decides which side must stop. A snapshot is checked against
-/// the ids of the latest 512 proposals instead, so a node that is further behind adopts it unchecked. A message of version 1
-/// has no hash.
+/// the ids of the latest 512 proposals instead, so a node that is further behind adopts it unchecked.
 ///
 /// **Lost nodes.** A node that the state lists as lost is outside the protocol: its messages are ignored, its log
 /// never counts as a fork, and it is sent EXPELLED, on which it stops for good. That holds even if several lost
@@ -84,12 +83,12 @@
 ///
 /// | field      | bytes | meaning                                                               |
 /// |------------|------:|-----------------------------------------------------------------------|
-/// | version    |     1 | 2; 1 is only read: it has no hash, nor kinds 10 to 13                 |
+/// | version    |     1 | 2                                                                     |
 /// | kind       |     1 | one of the following                                                  |
 /// | cluster id |    16 | zeros while the sender knows none                                     |
 /// | sender     |    16 | its host id                                                           |
 /// | epoch      |     8 | of the sender, 0 if it has no state                                   |
-/// | hash       |    16 | of its log at that epoch, zeros if it has no state; not in version 1  |
+/// | hash       |    16 | of its log at that epoch, zeros if it has no state                    |
 /// | body       |   ... | no trailing bytes allowed                                             |
 ///
 /// | kind | name     | body                                                                       |
@@ -103,7 +102,7 @@
 /// |    7 | PULL     | i64 epoch after which entries are wanted                                   |
 /// |    8 | ENTRIES  | list of entry, with consecutive epochs                                     |
 /// |    9 | SNAPSHOT | bytes state                                                                |
-/// |   10 | RECOVER  | as PREPARE; sent as PREPARE in version 1                                   |
+/// |   10 | RECOVER  | as PREPARE                                                                 |
 /// |   11 | PROBE    |                                                                            |
 /// |   12 | CHECKPOINT | i64 epoch · u128 hash                                                    |
 /// |   13 | EXPELLED | none                                                                       |

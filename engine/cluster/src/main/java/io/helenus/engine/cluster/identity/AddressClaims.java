@@ -9,7 +9,6 @@ import io.helenus.engine.cluster.messaging.Verb;
 import io.helenus.engine.util.clock.WallClock;
 import io.helenus.gossip.Endpoint;
 import java.nio.ByteBuffer;
-import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -25,14 +24,11 @@ import org.slf4j.LoggerFactory;
 public final class AddressClaims implements GossipListener {
     private static final Logger LOG = LoggerFactory.getLogger(AddressClaims.class);
 
-    /// Release 1.3 sends only the two ids until it has a connection to the recipient.
-    private static final int IDS_BYTES = 4 * Long.BYTES;
-
-    private static final int BYTES = IDS_BYTES + 2 * Integer.BYTES + 1 + Long.BYTES;
+    private static final int BYTES = 4 * Long.BYTES + 2 * Integer.BYTES + 1 + Long.BYTES;
     private static final UUID NO_HOST = new UUID(0, 0);
 
     /// @param hostId that the sender has registered at this node's address, or `NO_HOST`
-    /// @param nodes of the sender's cluster; 0 if it has sent only the ids
+    /// @param nodes of the sender's cluster
     /// @param isSeed whether this node is one of the sender's seeds
     /// @param firstStartMicros of the sender; 0 if it is unknown
     private record Claim(
@@ -45,15 +41,8 @@ public final class AddressClaims implements GossipListener {
         static Claim read(ByteBuffer in) {
             UUID clusterId = new UUID(in.getLong(), in.getLong());
             UUID hostId = new UUID(in.getLong(), in.getLong());
-            return in.hasRemaining()
-                    ? new Claim(
-                            clusterId,
-                            hostId,
-                            in.getInt(),
-                            in.getInt(),
-                            in.get() != 0,
-                            in.getLong())
-                    : new Claim(clusterId, hostId, 0, 0, false, 0);
+            return new Claim(
+                    clusterId, hostId, in.getInt(), in.getInt(), in.get() != 0, in.getLong());
         }
 
         boolean isOfAddress() {
@@ -132,7 +121,7 @@ public final class AddressClaims implements GossipListener {
     private void onClaim(Endpoint from, Message message) {
         ByteBuffer payload = message.payload().duplicate();
         ClusterState own = state.get();
-        if (own == null || !List.of(IDS_BYTES, BYTES).contains(payload.remaining())) {
+        if (own == null || payload.remaining() != BYTES) {
             return;
         }
         Claim claim = Claim.read(payload);

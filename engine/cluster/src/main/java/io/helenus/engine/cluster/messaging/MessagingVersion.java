@@ -3,13 +3,6 @@ package io.helenus.engine.cluster.messaging;
 /// The versions of the internode protocol. Two nodes use the lower of their newest versions; the package
 /// documentation explains how a change to a message is gated on it.
 public final class MessagingVersion {
-    /// Adds the selected elements and the limit per partition to a read, and the work to a profiled response.
-    public static final int V9 = 9;
-
-    /// Adds whole files to streaming, gaps in scans and collections to a read, and the proposal to an early commit.
-    /// A filtered read can request the number of omitted rows, and nodes exchange their top statements.
-    public static final int V10 = 10;
-
     /// Adds the messages of feature level 10.
     public static final int V11 = 11;
 

@@ -93,7 +93,7 @@ final class AgreementLog {
                         }
                         history.noteDropped(before.schema(), after.schema());
                         // Below that, a release without their snapshots may have dropped columns.
-                        if (after.featureLevel() >= FeatureLevel.TEN) {
+                        if (after.featureLevel() >= FeatureLevel.COLUMN_SNAPSHOTS) {
                             history.noteAltered(before.schema(), after.schema());
                         }
                     });

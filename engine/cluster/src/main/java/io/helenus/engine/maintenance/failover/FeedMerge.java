@@ -35,8 +35,10 @@ record FeedMerge(
     void restore(@Nullable List<Path> files, SSTableMerge.Source rows, long newestMicros)
             throws IOException {
         TableSchema log = source.changeLog();
-        // Below feature level 10, the relay has moved past the changes that it lacks.
-        boolean isUsable = rows.isOnlyCopy() || copy.state().featureLevel() >= FeatureLevel.TEN;
+        // In a copy of an older level, the relay has moved past the changes that it lacks.
+        boolean isUsable =
+                rows.isOnlyCopy()
+                        || copy.state().featureLevel() >= FeatureLevel.MERGEABLE_CHANGE_LOGS;
         if (files == null || log == null || !log.id().equals(log().id()) || !isUsable) {
             reportGap(false);
             return;

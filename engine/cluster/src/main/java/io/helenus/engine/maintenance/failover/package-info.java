@@ -89,8 +89,7 @@
 ///
 /// The nodes that join in step 1 are empty replicas of a group that only their data centre stores. So from the declaration on,
 /// [io.helenus.engine.cluster.ClusterState#awaitedDatacenter] makes its requests unavailable and its replication fixed. Step 1 adds
-/// such groups to the recorded factors, and their entry in step 3, which follows all merges, only removes them from there. Below
-/// feature level 10 they are served as soon as the nodes have joined.
+/// such groups to the recorded factors, and their entry in step 3, which follows all merges, only removes them from there.
 ///
 /// Paxos state is not restored. An acknowledged decision has its commit in the table, or is in a committed transaction's record,
 /// whose writes are merged. Request tokens are forgotten.

@@ -22,8 +22,7 @@ import java.util.concurrent.TimeUnit;
 
 /// Asks each node for which this one has dropped hints to repair itself, as soon as it is up. Any thread; nothing blocks.
 ///
-/// A `REPAIR_REQUEST` has i64 milliseconds since the first missed write, and a byte that is 1 for a precaution. Releases up to
-/// 1.3 neither send nor read that byte.
+/// A `REPAIR_REQUEST` has i64 milliseconds since the first missed write, and a byte that is 1 for a precaution.
 final class MissedWrites {
     /// The time that gossip gets to spread a host's own report, before this node withdraws its.
     private static final long HANDOVER_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -47,8 +46,8 @@ final class MissedWrites {
                 Verb.REPAIR_REQUEST,
                 (from, request) -> {
                     ByteBuffer in = request.payload();
-                    long since = environment.nowMillis() - (in.hasRemaining() ? in.getLong() : 0);
-                    repair.missedWritesSince(since, !in.hasRemaining() || in.get() == 0);
+                    long since = environment.nowMillis() - in.getLong();
+                    repair.missedWritesSince(since, in.get() == 0);
                     // Without a response, the sender keeps its obligation.
                     var _ =
                             work.sync()

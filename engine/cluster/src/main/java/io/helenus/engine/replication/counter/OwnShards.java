@@ -74,7 +74,7 @@ public final class OwnShards {
     private static boolean isShared(@Nullable ClusterState state) {
         return state != null
                 && state.nodes().size() > 1
-                && state.featureLevel() >= FeatureLevel.SEVEN;
+                && state.featureLevel() >= FeatureLevel.COUNTER_SHARD_FILE;
     }
 
     private void delete(String name) throws IOException {

@@ -64,11 +64,6 @@ public final class ReplicaRequest extends ReplicaTask
         return message.id();
     }
 
-    /// The internode version of the payload.
-    int version() {
-        return message.version();
-    }
-
     ByteBuffer payload() {
         return payload;
     }

@@ -1,7 +1,6 @@
 package io.helenus.engine.replication.replica;
 
 import io.helenus.engine.cluster.messaging.Message;
-import io.helenus.engine.cluster.messaging.MessagingVersion;
 import io.helenus.engine.cluster.messaging.Messenger;
 import io.helenus.engine.cluster.messaging.Verb;
 import io.helenus.engine.cluster.placement.ClusterEpochs;
@@ -322,11 +321,7 @@ public final class ReplicaServer {
         ReadCondition condition;
         ReadRequest read;
         try {
-            // Release 1.3 sends the oldest version until it has learned this node's.
-            condition =
-                    request.version() >= MessagingVersion.V9
-                            ? ReadCondition.removeFrom(payload)
-                            : ReadCondition.NONE;
+            condition = ReadCondition.removeFrom(payload);
             read = ReadRequest.decode(payload);
         } catch (ReplicaFormatException e) {
             request.failed(e);

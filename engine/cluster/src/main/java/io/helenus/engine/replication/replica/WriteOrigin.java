@@ -5,8 +5,7 @@ import java.nio.ByteBuffer;
 
 /// Where a replica write comes from. The origin decides how much of the [ReplicaBudget] may be in use when it starts.
 public enum WriteOrigin {
-    /// A client's write, including its batchlog entries and Paxos state. Also a repair or stream write that release 1.3
-    /// sends before it knows the peer's version.
+    /// A client's write, including its batchlog entries and Paxos state.
     CLIENT(0, 100),
 
     /// A counter increment that this node leads. It waits for ordinary writes on all replicas, so increments must leave

@@ -204,7 +204,7 @@ public final class ReplicaClient {
         return (isScan ? timeouts().range() : timeouts().read()).toNanos();
     }
 
-    /// Sends a read to another node. Its version tells the replica that the payload ends with a condition.
+    /// Sends a read to another node. Release 2.0 expects no condition in a payload of the oldest version.
     public void read(
             ReplicaNode from,
             ReadRequest read,
@@ -214,7 +214,7 @@ public final class ReplicaClient {
         request(
                 from.endpoint(),
                 Verb.READ,
-                MessagingVersion.V10,
+                MessagingVersion.V11,
                 read.encode(condition),
                 timeoutNanos,
                 handler);

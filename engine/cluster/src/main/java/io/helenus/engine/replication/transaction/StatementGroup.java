@@ -1,6 +1,5 @@
 package io.helenus.engine.replication.transaction;
 
-import io.helenus.engine.cluster.FeatureLevel;
 import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.replication.paxos.PaxosKey;
 import java.util.ArrayList;
@@ -24,12 +23,8 @@ final class StatementGroup {
     private final int partitionsMax;
     private @Nullable ConsistencyLevel writeLevel;
 
-    StatementGroup(SerialStatement first, int featureLevel) {
-        // Each change is a mutation of its own. Release 1.3 reads only one for each partition from
-        // the commit records in a backup or the archive.
-        boolean isOnePartition =
-                first.isPlain || first.hasChangeFeed && featureLevel < FeatureLevel.TEN;
-        partitionsMax = isOnePartition ? 1 : PARTITIONS_MAX;
+    StatementGroup(SerialStatement first) {
+        partitionsMax = first.isPlain ? 1 : PARTITIONS_MAX;
         add(first);
     }
 

@@ -96,8 +96,7 @@ final class StatementRunner {
         try {
             boolean _ =
                     session.await(() -> ticket.isFirst() || statement.hasOutcome(), Long.MAX_VALUE);
-            StatementGroup group =
-                    new StatementGroup(statement, services.environment().epochs().featureLevel());
+            StatementGroup group = new StatementGroup(statement);
             LocalQueue.Start start = ticket.start(group::tryAdd);
             if (start == LocalQueue.Start.STARTED) {
                 if (group.statements().size() == 1) {

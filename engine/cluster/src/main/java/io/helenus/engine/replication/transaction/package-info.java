@@ -67,7 +67,7 @@
 /// the second sees 0. Its response waits for the decision too, because the proposal may yet be void.
 ///
 /// With a change feed, each statement keeps its own mutations and gets its own change time, in the order of evaluation, under one
-/// hold. The commit record then has a list of mutations for each partition. Below feature level 10, such a group has one partition.
+/// hold. The commit record then has a list of mutations for each partition.
 ///
 /// An error or a deadline ends only its own statement. If the attempt fails, the statements that are certainly not applied queue
 /// again, each alone. Statements with a user-defined function or a trace always run alone.

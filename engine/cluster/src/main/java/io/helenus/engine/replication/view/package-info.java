@@ -48,7 +48,7 @@
 /// # What a former view key keeps
 ///
 /// Every change of the marker rewrites all cells of the view row, so ordering needs only the tombstones of a dead row. Its values need no
-/// grace period. Three mechanisms rely on that, from feature level 10 or with `purge_within_seconds`:
+/// grace period. Three mechanisms rely on that:
 ///
 /// - A compaction drops the values once the marker is deleted or expired in its SSTables, unless the replica has a newer marker
 ///   elsewhere ([io.helenus.engine.compaction.merge.OverlapMarkers]). It therefore never changes what the replica returns.

@@ -121,9 +121,7 @@ final class AgreementCodecPropertyTest {
     private static void decodeOrRefuse(byte[] bytes) {
         try {
             AgreementMessage decoded = AgreementCodec.decode(ByteBuffer.wrap(bytes));
-            if (bytes[0] == AgreementCodec.VERSION) {
-                assertThat(AgreementCodec.encode(decoded)).isEqualTo(bytes);
-            }
+            assertThat(AgreementCodec.encode(decoded)).isEqualTo(bytes);
         } catch (ClusterFormatException e) {
             assertThat(e).hasMessageStartingWith("Not cluster metadata: at byte ");
         }
@@ -175,10 +173,11 @@ final class AgreementCodecPropertyTest {
                                                 new UUID(16, 17),
                                                 ByteBuffer.wrap(new byte[] {1, 7})))));
         String hex =
-                "0102" // version, kind
+                "0202" // version, kind
                         + "00000000000000010000000000000002" // cluster id
                         + "00000000000000030000000000000004" // sender
                         + "0000000000000005" // its epoch
+                        + "00000000000000000000000000000000" // its hash
                         + "0000000000000006" // epoch to decide
                         + "0000000000000007" // round
                         + "00000000000000080000000000000009" // host id
@@ -191,10 +190,6 @@ final class AgreementCodecPropertyTest {
                         + "000000000000000e000000000000000f" // proposal
                         + "00000000000000100000000000000011" // proposer
                         + "000000020107"; // transformation
-        assertThat(
-                        AgreementCodec.encode(
-                                AgreementCodec.decode(
-                                        ByteBuffer.wrap(HexFormat.of().parseHex(hex)))))
-                .isEqualTo(AgreementCodec.encode(message));
+        assertThat(AgreementCodec.encode(message)).isEqualTo(HexFormat.of().parseHex(hex));
     }
 }

@@ -5,8 +5,6 @@ import static io.helenus.engine.schema.system.StoredAttributesTest.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.helenus.engine.GoldenFile;
-import io.helenus.engine.cluster.ClusterTransformation;
-import io.helenus.engine.cluster.FeatureLevel;
 import io.helenus.engine.schema.ReplicationParams;
 import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.SchemaCodec;
@@ -26,13 +24,11 @@ class StoredAutoReplicationTest {
             plan(EMPTY, "ALTER KEYSPACE ks WITH auto_replication_factor = 3");
 
     @Test
-    void theChangeNeedsLevelTenAndKeepsItsBytes() throws IOException {
+    void theChangeKeepsItsBytes() throws IOException {
         byte[] golden = GoldenFile.requireSame("alter-keyspace-7.bin", SchemaCodec.encode(change));
 
         assertThat(golden).startsWith(7);
         assertThat(SchemaCodec.decode(ByteBuffer.wrap(golden), EMPTY)).isEqualTo(change);
-        assertThat(new ClusterTransformation.ChangeSchema(change).requiredFeatureLevel())
-                .isEqualTo(FeatureLevel.TEN);
     }
 
     @Test

@@ -125,7 +125,7 @@ final class SchemaStoreTest {
         assertThatThrownBy(() -> MetadataFixture.open(future))
                 .isInstanceOf(NewerVersionException.class)
                 .hasMessage(
-                        "memory/metadata.log is of a newer version 99, this build reads up to 11");
+                        "memory/metadata.log is of a newer version 99, this build reads up to 12");
         assertThat(future.content(MetadataLog.NAME)).isEqualTo(later.array());
     }
 

@@ -129,7 +129,7 @@ public final class ItemOperations {
         Action action = store.bind(call, read(kind, in));
         action.request().expressions().update().checkAssignedSize();
         ActionTransaction transaction = new ActionTransaction(List.of(action), capacity.isWanted());
-        transaction.withInvocation(Retries.idOf(store.backend(), call, action));
+        transaction.withInvocation(Retries.idOf(call, action));
         return new ItemWrite(store, call, action, capacity, collections, out, transaction);
     }
 }

@@ -1,7 +1,5 @@
 package io.helenus.engine.dynamodb.item;
 
-import io.helenus.engine.cluster.FeatureLevel;
-import io.helenus.engine.dynamodb.api.Backend;
 import io.helenus.engine.dynamodb.api.Call;
 import io.helenus.engine.dynamodb.api.Invocation;
 import io.helenus.engine.replication.transaction.InvocationId;
@@ -16,12 +14,10 @@ import org.jspecify.annotations.Nullable;
 final class Retries {
     private Retries() {}
 
-    /// For a write of one item; null if it needs no receipt, or the cluster cannot store one yet.
-    static @Nullable InvocationId idOf(Backend backend, Call call, Action action) {
+    /// For a write of one item; null if it needs no receipt.
+    static @Nullable InvocationId idOf(Call call, Action action) {
         Invocation invocation = call.invocation();
-        if (invocation == null
-                || isIdempotent(action.request())
-                || backend.cluster().state().featureLevel() < FeatureLevel.TEN) {
+        if (invocation == null || isIdempotent(action.request())) {
             return null;
         }
         // The statements of a PartiQL batch differ only in their items.

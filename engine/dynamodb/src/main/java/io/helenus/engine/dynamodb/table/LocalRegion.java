@@ -1,7 +1,6 @@
 package io.helenus.engine.dynamodb.table;
 
 import io.helenus.engine.cluster.ClusterState;
-import io.helenus.engine.cluster.FeatureLevel;
 import io.helenus.engine.dynamodb.api.ApiException;
 import io.helenus.engine.dynamodb.api.Backend;
 import io.helenus.engine.schema.KeyspaceSchema;
@@ -59,8 +58,7 @@ public record LocalRegion(Backend backend) {
                 context.nodesByDatacenter().size() == 1
                         && shared.factorByDatacenter().size() <= 1
                         && backend.cluster().state().operations().failovers().isEmpty();
-        if (shared.replicatesTo(name())
-                && (isOnlyRegion || context.featureLevel() < FeatureLevel.TEN)) {
+        if (shared.replicatesTo(name()) && isOnlyRegion) {
             return null;
         }
         ReplicationParams model =

@@ -7,7 +7,6 @@ import io.helenus.engine.backup.TableBackupName;
 import io.helenus.engine.backup.TableBackupNames;
 import io.helenus.engine.backup.TableBackups;
 import io.helenus.engine.cluster.ClusterState;
-import io.helenus.engine.cluster.FeatureLevel;
 import io.helenus.engine.cluster.auth.Permission;
 import io.helenus.engine.dynamodb.api.ApiException;
 import io.helenus.engine.dynamodb.api.Backend;
@@ -109,10 +108,6 @@ final class OnDemandBackups {
         if (backups == null) {
             throw ApiException.validation(
                     "CreateBackup needs a place for backups: set backup_location on every node");
-        } else if (state.featureLevel() < FeatureLevel.TEN) {
-            throw ApiException.validation(
-                    "CreateBackup needs feature level %s, but the cluster has %s: finish its upgrade"
-                            .formatted(FeatureLevel.TEN, state.featureLevel()));
         } else if (schema.isIncomplete()) {
             throw ApiException.of(
                     "TableInUseException",

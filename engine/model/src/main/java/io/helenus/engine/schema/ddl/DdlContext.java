@@ -27,7 +27,6 @@ import org.jspecify.annotations.Nullable;
 /// @param allowUnsafeExpiration whether tables may have `unsafe_aggressive_sstable_expiration`
 /// @param functions compiles user-defined functions
 /// @param views binds the WHERE clauses of materialized views
-/// @param featureLevel of the cluster
 /// @param readBy the replication that a group's reads use, which is the previous one until a change has streamed the data
 /// @param suitableFactor from a datacenter's number of nodes, the factor of a keyspace that is created without options
 /// @param protections of the node that validates the statement
@@ -39,7 +38,6 @@ public record DdlContext(
         boolean allowUnsafeExpiration,
         FunctionSupport functions,
         ViewSupport views,
-        int featureLevel,
         Function<ReplicationGroup, ReplicationParams> readBy,
         IntUnaryOperator suitableFactor,
         NodeProtections protections) {
@@ -54,7 +52,7 @@ public record DdlContext(
         nodesByDatacenter = Collections.unmodifiableMap(new TreeMap<>(nodesByDatacenter));
     }
 
-    /// For a schema that no node of an earlier release reads.
+    /// For a schema without replication changes in progress, guardrails or missing protections.
     public DdlContext(
             Map<String, Integer> nodesByDatacenter,
             int defaultReplicationFactor,
@@ -71,7 +69,6 @@ public record DdlContext(
                 allowUnsafeExpiration,
                 functions,
                 views,
-                Integer.MAX_VALUE,
                 ReplicationGroup::replication,
                 DdlContext::usualFactor,
                 NodeProtections.ALL);
@@ -105,13 +102,12 @@ public record DdlContext(
         return withDefaultFactors(ReplicationParams.networkTopology(nodesByDatacenter));
     }
 
-    /// Replaces the factors with those that suit the cluster, and lets them follow its size. They stay fixed if older nodes
-    /// could not read that, or if a guardrail demands more replicas than there are nodes.
+    /// Replaces the factors with those that suit the cluster, and lets them follow its size. They stay fixed if a guardrail
+    /// demands more replicas than there are nodes.
     ReplicationParams withDefaultFactors(ReplicationParams params) {
         ReplicationParams suitable =
                 params.resized((datacenter, _) -> suitableFactor.applyAsInt(nodesIn(datacenter)));
-        return featureLevel >= ReplicationParams.AUTO_FACTOR_LEVEL
-                        && limitedToNodes(suitable).equals(suitable)
+        return limitedToNodes(suitable).equals(suitable)
                 ? suitable.withAutoFactor(suitableFactor.applyAsInt(Integer.MAX_VALUE))
                 : suitable;
     }

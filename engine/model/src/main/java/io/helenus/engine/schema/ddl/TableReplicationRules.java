@@ -12,8 +12,6 @@ import org.jspecify.annotations.Nullable;
 
 /// Checks the table option `replication` against the cluster's data centres.
 final class TableReplicationRules {
-    private static final int FEATURE_LEVEL = 10;
-
     private TableReplicationRules() {}
 
     /// A table may keep a data centre that has no nodes, such as one that is failed over, but cannot gain one.
@@ -31,11 +29,6 @@ final class TableReplicationRules {
             throw CqlException.invalid(
                     "Cannot set option 'replication' on materialized view %s: it has the replicas of its base table"
                             .formatted(after));
-        }
-        if (context.featureLevel() < FEATURE_LEVEL) {
-            throw CqlException.invalid(
-                    "Cannot set option 'replication' on table %s: it needs feature level %s, but the cluster has level %s. Finish the upgrade first"
-                            .formatted(after, FEATURE_LEVEL, context.featureLevel()));
         }
         if (context.nodesByDatacenter().isEmpty()) {
             return options;

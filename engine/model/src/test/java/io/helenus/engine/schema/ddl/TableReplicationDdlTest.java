@@ -26,7 +26,6 @@ final class TableReplicationDdlTest {
     private static final String CREATE = "CREATE TABLE ks.t (p int PRIMARY KEY) WITH " + OWN;
 
     private Map<String, Integer> nodes = Map.of("east", 5, "west", 1);
-    private int featureLevel = 10;
     private Schema schema = SystemSchema.initial(List.of());
     private long ids;
 
@@ -46,7 +45,6 @@ final class TableReplicationDdlTest {
                         false,
                         FunctionSupport.NONE,
                         ViewSupport.NONE,
-                        featureLevel,
                         ReplicationGroup::replication,
                         DdlContext::usualFactor,
                         NodeProtections.ALL);
@@ -105,13 +103,5 @@ final class TableReplicationDdlTest {
         run(statement);
 
         assertThat(replication("t").factorByDatacenter()).isEqualTo(Map.of("north", 3));
-    }
-
-    @Test
-    void aHeldUpgradeRefusesIt() {
-        featureLevel = 9;
-
-        assertThatThrownBy(() -> run(CREATE.formatted("'east': 3")))
-                .hasMessageContaining("it needs feature level 10, but the cluster has level 9");
     }
 }

@@ -2,7 +2,6 @@ package io.helenus.engine.node.backup;
 
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.ClusterTransformation;
-import io.helenus.engine.cluster.FeatureLevel;
 import io.helenus.engine.cluster.agreement.Outcome;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.config.Settings;
@@ -155,8 +154,7 @@ public final class ClusterBackupSettings implements NodeService {
 
     /// The next value that this node has to commit; null if there is none.
     private @Nullable ClusterTransformation change(ClusterState state) {
-        // Release 1.3 would report each as a setting that it cannot apply.
-        if (state.featureLevel() < FeatureLevel.TEN || state.node(cluster.hostId()) == null) {
+        if (state.node(cluster.hostId()) == null) {
             return null;
         }
         Map<String, String> values = values(state);

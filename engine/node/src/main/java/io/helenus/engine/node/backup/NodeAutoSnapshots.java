@@ -3,11 +3,8 @@ package io.helenus.engine.node.backup;
 import io.helenus.engine.backup.undo.ColumnRestore;
 import io.helenus.engine.backup.undo.ColumnWriteBack;
 import io.helenus.engine.backup.undo.SnapshotTrial;
-import io.helenus.engine.cluster.FeatureLevel;
 import io.helenus.engine.cluster.fanout.FanOut;
-import io.helenus.engine.cluster.messaging.MessagingVersion;
 import io.helenus.engine.cluster.messaging.Verb;
-import io.helenus.engine.error.CqlException;
 import io.helenus.engine.maintenance.load.ReplicaFiller;
 import io.helenus.engine.node.service.NodeContext;
 import io.helenus.engine.query.SchemaAuthority;
@@ -56,13 +53,7 @@ public final class NodeAutoSnapshots implements NodeService, SnapshotAuthority {
                         filler,
                         node.timing().wallMicros());
         trial = new SnapshotTrial(node.peers(), node.storage(), threads);
-        columns =
-                new FanOut(
-                        node.peers(),
-                        Verb.COLUMN_SNAPSHOTS,
-                        MessagingVersion.V11,
-                        threads,
-                        writeBack::report);
+        columns = new FanOut(node.peers(), Verb.COLUMN_SNAPSHOTS, threads, writeBack::report);
         task =
                 node.tasks()
                         .define("column_restore", "Restoring dropped columns")
@@ -83,13 +74,6 @@ public final class NodeAutoSnapshots implements NodeService, SnapshotAuthority {
             String column,
             @Nullable GuardrailCheck guardrails,
             SchemaAuthority.Author author) {
-        // Release 1.3 takes no snapshot of a column, and writes none back.
-        int level = node.cluster().state().featureLevel();
-        if (level < FeatureLevel.TEN) {
-            throw CqlException.invalid(
-                    "RESTORE COLUMN requires feature level %s, but the cluster is at level %s: finish the upgrade first"
-                            .formatted(FeatureLevel.TEN, level));
-        }
         Duration timeout = node.replication().calls.timeouts().truncate();
         return new ColumnRestore(node.schemas(), columns, table, column, timeout)
                 .run(guardrails, author);

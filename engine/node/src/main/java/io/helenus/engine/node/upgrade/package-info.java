@@ -28,8 +28,8 @@
 /// | 1.1 | 7 | renames, the DynamoDB API, access keys, archive histories, detection of old data directories |
 /// | 1.2 | 8 | closed time windows in columns, and the option `columnar_windows` |
 /// | 1.3 | 9 | dictionary compression of old data, and the options `recompress_old_data` and `purge_within_seconds` |
-/// | 2.0 | 10 | `auto_replication_factor`, shared backup settings, the refusal of reads from unbuilt views, and the time of the last purge in manifests |
 /// | | | `ALTER SYSTEM`, failover, global tables, the expiry of passwords and access keys, `max_timeout` |
+/// | 2.0 | 10 | `auto_replication_factor`, shared backup settings, the refusal of reads from unbuilt views, and the time of the last purge in manifests |
 @NullMarked
 package io.helenus.engine.node.upgrade;
 

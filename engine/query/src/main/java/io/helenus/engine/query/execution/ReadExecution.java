@@ -1,6 +1,5 @@
 package io.helenus.engine.query.execution;
 
-import io.helenus.engine.cluster.FeatureLevel;
 import io.helenus.engine.cluster.auth.Authorizer;
 import io.helenus.engine.cluster.auth.Permission;
 import io.helenus.engine.cluster.auth.Resource;
@@ -457,12 +456,6 @@ public final class ReadExecution {
             ByteWriter body) {
         if (!request.mayBlock() && read.table().waitsForDisk()) {
             return request.restart(Reason.DISK);
-        }
-        if (request.pageSize > 0
-                && coordinator.environment().epochs().featureLevel() < FeatureLevel.TEN) {
-            // A driver may request the next page from a node of release 1.3, which cannot resume
-            // it.
-            request.pageSize = Integer.MAX_VALUE - 1;
         }
         long begun = wallMicros.getAsLong();
         ClientState client = request.client;

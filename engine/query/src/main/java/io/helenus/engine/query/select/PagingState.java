@@ -50,8 +50,7 @@ record PagingState(int rowsLeft, int leftInPartition, int keyIndex, byte[] lastK
                 || Checksums.crc32c(state, 0, bodyLength) != ByteWriter.getInt(state, bodyLength)) {
             throw CqlException.protocol("Invalid value for the paging state: it is damaged");
         }
-        // Release 1.3 writes version 1 for virtual tables too. Its last key suffices to resume.
-        if (state[0] != version && !(state[0] == VERSION && version == VIRTUAL_VERSION)) {
+        if (state[0] != version) {
             throw CqlException.protocol(
                     "Invalid value for the paging state: version %s, expected %s"
                             .formatted(state[0], version));

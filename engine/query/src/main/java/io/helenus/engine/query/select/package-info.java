@@ -45,9 +45,6 @@
 /// |                   |          | instead of its position; after a group a bound behind it     |
 /// | checksum          | u32      | CRC32C of all before                                         |
 ///
-/// Release 1.3 pages a virtual table by a count of rows, which differs between releases, so it must reject versions 4 and 5. Below
-/// feature level 10, a page of a virtual table therefore ends only at its byte limit.
-///
 /// If the table has a masked primary key column, `PagingCipher` encrypts that state with AES-GCM. The AES key is the
 /// HMAC-SHA256 of the version, the salt, the table's id and the columns that the coordinator sorts by, under the
 /// [io.helenus.engine.cluster.auth.PagingKey].

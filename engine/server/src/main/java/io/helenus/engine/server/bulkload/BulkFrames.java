@@ -26,11 +26,6 @@ final class BulkFrames {
 
     private BulkFrames() {}
 
-    /// Reads a last flag that release 1.3 does not send.
-    static boolean optionalFlag(ByteBuffer payload) {
-        return payload.hasRemaining() && payload.get() != 0;
-    }
-
     /// Starts a frame; [#end] finishes it.
     static ByteWriter begin(ByteWriter out, int type) {
         return out.clear().writeInt(0).writeByte(type);

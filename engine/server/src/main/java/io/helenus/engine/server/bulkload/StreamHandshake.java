@@ -140,10 +140,11 @@ final class StreamHandshake extends ByteToMessageDecoder {
         }
     }
 
-    /// The sender requires TLS, or takes it if it is offered. Release 1.3 omits the second flag.
+    /// The sender requires TLS, or takes it if it is offered.
     private boolean wantsTls(ByteBuffer start) {
-        return start.get() != 0
-                || (BulkFrames.optionalFlag(start) && security.tls().options().isEnabled());
+        boolean isRequired = start.get() != 0;
+        boolean isSupported = start.get() != 0;
+        return isRequired || (isSupported && security.tls().options().isEnabled());
     }
 
     private static StreamException tooLarge() {

@@ -146,7 +146,7 @@ public final class StreamSender implements AutoCloseable {
         Started response =
                 BulkFrames.parse(
                         receive(StreamFormat.STARTED),
-                        flags -> new Started(flags.get() != 0, BulkFrames.optionalFlag(flags)));
+                        flags -> new Started(flags.get() != 0, flags.get() != 0));
         boolean authenticates = response.authenticates();
         if (engine != null && (requiresTls || response.startsTls())) {
             TlsStream started = TlsStream.start(socket, engine);
@@ -207,8 +207,8 @@ public final class StreamSender implements AutoCloseable {
         SchemaHeader.Content header = SchemaHeader.decode(BulkFrames.bytes(in, in.getInt()));
         String definition = BulkFrames.text(in);
         UUID hostId = Binary.readUuid(in);
-        int featureLevel = in.hasRemaining() ? in.getInt() : 0; // release 1.3 ends before it
-        return new Table(header, definition, hostId, featureLevel, BulkFrames.optionalFlag(in));
+        int featureLevel = in.getInt();
+        return new Table(header, definition, hostId, featureLevel, in.get() != 0);
     }
 
     /// Requests the current replicas of the open table.

@@ -2,7 +2,6 @@ package io.helenus.engine.server.history;
 
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
-import io.helenus.engine.cluster.FeatureLevel;
 import io.helenus.engine.cluster.PlaceholderAddress;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.Schema;
@@ -19,7 +18,7 @@ final class ClusterChanges {
     private ClusterChanges() {}
 
     static List<Event> between(ClusterState before, ClusterState after, long atMillis) {
-        long epoch = after.featureLevel() >= FeatureLevel.TEN ? before.epoch() + 1 : 0;
+        long epoch = before.epoch() + 1;
         List<Event> events = new ArrayList<>();
         if (!before.schema().version().equals(after.schema().version())) {
             events.add(

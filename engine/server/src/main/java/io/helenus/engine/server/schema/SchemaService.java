@@ -396,7 +396,6 @@ public final class SchemaService implements SchemaAuthority, SchemaListener {
                             tables.mapper().allowsUnsafeExpiration(),
                             functions.withCallCheck(author.callCheck()),
                             views.withCallCheck(author.callCheck()),
-                            state.featureLevel(),
                             state::readBy,
                             this::suitableFactor,
                             protections);

@@ -82,7 +82,7 @@ public final class StoredTables {
         storage = mapper.storage();
         cluster = mapper.cluster();
         cluster.addListener((before, _) -> previous = before);
-        storage.useLevelNineFormatsWhen(mapper::isAtLevelNine);
+        storage.appendEditsWhen(mapper::mayAppendEdits);
     }
 
     TableSettingsMapper mapper() {

@@ -87,7 +87,6 @@ public record TableSettingsMapper(
                 new Erasure(
                         FileOptions.purgeWithinSeconds(keyspace, table),
                         HiddenCells.of(keyspace, table).deciding(),
-                        () -> cluster.hasFeatureLevel(FeatureLevel.TEN),
                         deadRowSeconds(keyspace, table));
         return new TableSettings(
                 FileOptions.of(table, erasure.isBounded(), storage::nanoTime),
@@ -131,14 +130,13 @@ public record TableSettingsMapper(
         return nodes > 1 && nodes > state.placement(keyspace.replication()).natural(0).size();
     }
 
-    /// Level 6 has the format, but only level 9 has the option that turns it off for old data.
     private TableSettings.Dictionaries dictionaries(TableSchema table, Erasure erasure) {
         return new TableSettings.Dictionaries(
-                isAtLevelNine() && FileOptions.recompressesOldData(table), erasure.isBounded());
+                FileOptions.recompressesOldData(table), erasure.isBounded());
     }
 
-    boolean isAtLevelNine() {
-        return cluster.hasFeatureLevel(FeatureLevel.NINE);
+    boolean mayAppendEdits() {
+        return cluster.hasFeatureLevel(FeatureLevel.APPENDED_EDITS);
     }
 
     private WindowLayouts layouts(TableSchema table) {

@@ -232,7 +232,7 @@ public final class Manifest implements AutoCloseable {
 
     /// Replaces the file by one without the earlier edits, which have the first and last keys of removed SSTables.
     ///
-    /// @param purgedAtSeconds the new [#purgedAtSeconds]; 0 below feature level 10
+    /// @param purgedAtSeconds the new [#purgedAtSeconds]
     public synchronized void rewritePurged(long purgedAtSeconds) throws IOException {
         mustRewrite = true;
         append(new ManifestEdit().purged(purgedAtSeconds), false);

@@ -16,7 +16,7 @@ final class ManifestFormat {
     private static final int MAGIC = 0x484D_414E; // HMAN
     private static final int VERSION = 4;
 
-    /// Without the time of a purge. Still written for such tables, so that a node can be rolled back below feature level 10.
+    /// Without the time of a purge. Still written for such tables, so that a node at the start barrier can return to release 1.3.
     private static final int VERSION_3 = 3;
 
     /// Without an incarnation. Still written for such tables, so that a node can be rolled back below feature level 6.

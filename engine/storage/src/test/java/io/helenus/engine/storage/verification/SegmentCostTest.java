@@ -76,7 +76,7 @@ final class SegmentCostTest {
     @Test
     void aSegmentCostsTheSameWithFourTimesTheSSTables() throws IOException {
         try (CompactedTable t = new CompactedTable(new Random(1)).start()) {
-            t.table().engine().useLevelNineFormatsWhen(() -> true);
+            t.table().engine().appendEditsWhen(() -> true);
             t.table().engine().onFilesChanged(_ -> {});
             long few = growAndRepair(t, 128);
             assertThat(growAndRepair(t, 512)).isLessThan(few * 5 / 4);

@@ -72,8 +72,7 @@ final class BulkLoad {
                             .definition();
             return BulkSchema.of(definition, () -> 0).tables().getFirst().name();
         } catch (LoadException _) {
-            return usual
-                    .table(); // release 1.3 takes only names; [#connect] reports any other cause
+            return usual.table(); // connect() reports the cause
         }
     }
 

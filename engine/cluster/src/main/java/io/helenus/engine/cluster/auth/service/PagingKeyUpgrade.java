@@ -40,7 +40,7 @@ public record PagingKeyUpgrade(
     }
 
     static boolean lacksKey(ClusterState state) {
-        return state.featureLevel() >= FeatureLevel.SEVEN && state.roles().pagingKey() == null;
+        return state.featureLevel() >= FeatureLevel.ROLE_KEYS && state.roles().pagingKey() == null;
     }
 
     private boolean isDue(@Nullable ClusterState state) {

@@ -76,7 +76,7 @@
 ///
 /// | operation | request | response |
 /// |---|---|---|
-/// | 0 `OPEN` | table id; list of host ids; list of (left, right: i64); u8 flags: 1 full, 4 only the fingerprint is needed, so damage is no error, 8 always; i64 age in ns from which a memtable is flushed | i64 each: clock in seconds, the maximum (release 1.3 reads it as the age of a truncation), fingerprint of the last verification or 0, bytes read; u8 1 if a list of changed tokens (i64) follows; a filter hash (i64) for each |
+/// | 0 `OPEN` | table id; list of host ids; list of (left, right: i64); u8 flags: 1 full, 4 only the fingerprint is needed, so damage is no error, 8 always; i64 age in ns from which a memtable is flushed | i64 each: clock in seconds, an unused value, fingerprint of the last verification or 0, bytes read; u8 1 if a list of changed tokens (i64) follows; a filter hash (i64) for each |
 /// | 1 `SCAN` | i64 each: now in seconds, `gc_grace_seconds`, bytes per second or 0; u8 flags: 1 from the coordinator to itself, 2 screening, 4 filter hashes follow; list of (start key, end key); with flag 4, a filter hash (i64) for each | i64 root hash, i64 bytes read, key at which the page ends (empty if it is complete) |
 /// | 2 `CHILDREN` | list of nodes (`n`) | for each the hashes of its first three children (i64); the fourth follows from the sum |
 /// | 3 `ROWS` | list of (node, list of the coordinator's leaf hashes: i64) | for each a list of the indexes (`n`) of the hashes that the replica lacks, and a list of its other leaves (key; end key, empty for a row) |

@@ -16,8 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// The payload of a write request, and of a hint: a sequence of mutations that survive a crash together or not at all.
 /// A replayed write is marked as *late*, and the replica skips tables without an incarnation that were truncated
 /// since it began; only the replica knows which came first.
-/// A hint is marked when it is sent, not when it is stored. Release 1.3 and earlier ignore the flag for
-/// [Durability#LOGGED], which at most costs them a sync. Integers are big-endian.
+/// A hint is marked when it is sent, not when it is stored. Integers are big-endian.
 ///
 /// | field    | type   | meaning                                                                       |
 /// |----------|--------|-------------------------------------------------------------------------------|

@@ -2,7 +2,6 @@ package io.helenus.engine.server.admin.service;
 
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
-import io.helenus.engine.cluster.FeatureLevel;
 import io.helenus.engine.cluster.NodeState;
 import io.helenus.engine.cluster.gossip.GossipService;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
@@ -121,14 +120,7 @@ public final class ViewBuildStatus {
     /// Whether a view is in service, while a node may have base rows that the other replicas have replaced or deleted.
     private boolean wouldAddStaleRows(ClusterView now, UUID host, TableSchema view) {
         ReplicaNode node = replicas.node(host);
-        return node != null
-                && node.hasMissedWrites()
-                && tracksBuilds(now)
-                && !owed(now).containsKey(firstBuild(view));
-    }
-
-    private static boolean tracksBuilds(ClusterView now) {
-        return now.state().featureLevel() >= FeatureLevel.TEN;
+        return node != null && node.hasMissedWrites() && !owed(now).containsKey(firstBuild(view));
     }
 
     /// A build can end before the node has applied the rest of its view's log entry.
@@ -186,7 +178,7 @@ public final class ViewBuildStatus {
                                 !isUp(node.node())
                                         || wouldAddStaleRows(now, node.node().hostId(), view))
                         .toList();
-        boolean awaitsAll = !tracksBuilds(now) || isQuorum(absent, view);
+        boolean awaitsAll = isQuorum(absent, view);
         return unbuilt.stream()
                 .filter(node -> awaitsAll || !absent.contains(node))
                 .map(ClusterView.Seen::node)
