@@ -5,9 +5,9 @@ RELEASE.zip has three nodes with SSTables, an unflushed commit log, counters, an
 backup and an archive. They are killed with undelivered hints, a logged batch that is not applied, an accepted
 LWT that is not committed, a running restore, and a fourth node that is joining. A release has only those of
 them that it supports. From 0.3 on, RELEASE-encrypted.zip has a single encrypted node with its backup and
-archive. In each, recorded.properties says what the test must find. Needs python3-cassandra.
-
-    test/cluster/record_release.py RELEASE [ADDRESS_PREFIX]      (default: 127.0.223.)
+archive. From 2.0 on, RELEASE-features.zip has three nodes with what recorded_features.py stores. They are
+killed with a running export, and a fourth node whose join is paused between its steps. In each,
+recorded.properties says what the test must find. Needs python3-cassandra.
 """
 
 import argparse
@@ -23,6 +23,7 @@ from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
 
+import recorded_features
 from harness import ROOT, Server, admin, release_launcher, run, say, wait_until, workspace
 
 from cassandra import ConsistencyLevel
@@ -49,9 +50,9 @@ def marker() -> str:
 
 
 class Recording:
-    def __init__(self, cleanup: ExitStack, work: Path, release: str, prefix: str, count: int) -> None:
-        self.cleanup, self.work, self.count = cleanup, work, count
-        self.launcher = release_launcher(release)
+    def __init__(self, cleanup: ExitStack, work: Path, release: str, launcher: str, prefix: str,
+                 count: int) -> None:
+        self.cleanup, self.work, self.launcher, self.count = cleanup, work, launcher, count
         self.replicates = release != "0.1"
         self.has_backups = release not in ("0.1", "0.2")  # and roles, feeds, transactions and siblings
         self.nodes = [Server(cleanup, HERE, f"{prefix}{n}") for n in (1, 2, 3, 4)]
@@ -276,7 +277,7 @@ class Recording:
         target = FIXTURES / f"{name}.zip"
         FIXTURES.mkdir(exist_ok=True)
         folders = {node.data: f"node{number}" for number, node in enumerate(self.nodes, 1)}
-        folders |= {self.work / "store": "store", self.work / "keys": "keys"}
+        folders |= {self.work / each: each for each in ("store", "keys", "lake")}
         with zipfile.ZipFile(self.work / target.name, "w", zipfile.ZIP_DEFLATED, compresslevel=9) as archive:
             archive.writestr("recorded.properties", "".join(f"{k}={v}\n" for k, v in self.facts.items()))
             for folder, prefix in folders.items():
@@ -291,13 +292,16 @@ class Recording:
         shutil.move(self.work / target.name, target)
         say(f"{target.name} has {target.stat().st_size >> 10} KiB")
 
+    def start(self, count: int) -> None:
+        for node in self.nodes[:count]:
+            self.spawn(node).ready()
+        wait_until("all nodes are up", lambda: all(
+            [each["status"] for each in self.status(node)] == ["UP"] * count for node in self.nodes[:count]))
+
     def record_cluster(self) -> None:
         # Release 0.1 serves rows only while it is alone.
         early = 3 if self.replicates else 1
-        for node in self.nodes[:early]:
-            self.spawn(node).ready()
-        wait_until("all nodes are up", lambda: all(
-            [each["status"] for each in self.status(node)] == ["UP"] * early for node in self.nodes[:early]))
+        self.start(early)
         self.store_rows()
         say("the rows are stored")
         for node in self.nodes[early:3]:
@@ -307,6 +311,29 @@ class Recording:
         else:
             self.facts["unplaced"] = True
             self.kill()
+
+    def handed_over_percent(self) -> float:
+        handovers = self.admin(self.nodes[0], "operations/handovers")["handovers"]
+        return handovers[0]["handed_over_percent"] if handovers else 0
+
+    def record_features(self) -> None:
+        self.settings += recorded_features.settings(HERE)
+        self.start(3)
+        wait_until("the joins end", lambda: not self.admin(self.nodes[0], "status")["operations"])
+        self.store_rows()
+        features = recorded_features.Features(self.session, self.nodes[0].address, self.work, self.facts)
+        features.store_tables()
+        features.store_items()
+        features.run_jobs()
+        say("the features are in use")
+        self.spawn(self.nodes[3])
+        wait_until("a step is handed over", self.handed_over_percent)
+        self.admin(self.nodes[0], "operations/pause", {})
+        self.nodes[3].ready()
+        features.leave_unfinished_work()
+        assert 0 < self.handed_over_percent() < 100, self.handed_over_percent()
+        self.kill()
+        assert not list(self.work.glob("lake/unfinished/**/manifest-summary.json")), "the export has ended"
 
     def record_encrypted_node(self) -> None:
         (self.work / "keys").mkdir()
@@ -318,24 +345,34 @@ class Recording:
         self.kill()
 
 
+# By name: the first release that has the fixture, its number of replicas, and what records it.
+RECORDINGS = {
+    "cluster": ((0, 1), 3, Recording.record_cluster),
+    "encrypted": ((0, 3), 1, Recording.record_encrypted_node),
+    "features": ((2, 0), 3, Recording.record_features),
+}
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawTextHelpFormatter)
     parser.add_argument("release")
-    parser.add_argument("prefix", nargs="?", default="127.0.223.")
+    parser.add_argument("prefix", nargs="?", default="127.0.223.", help="of the nodes' addresses")
+    parser.add_argument("--checkout", help="a built checkout of the release; by default release.sh builds one")
+    parser.add_argument("--only", choices=RECORDINGS, help="record one fixture")
     arguments = parser.parse_args()
     os.environ.update(HELENUS_SUPERUSER_PASSWORD=LOGIN[1], HELENUS_USERNAME=LOGIN[0],
                       HELENUS_PASSWORD=LOGIN[1])
-    release_launcher(arguments.release)  # builds it with the user's Maven repository
-    for count in (3,) if arguments.release in ("0.1", "0.2") else (3, 1):
+    release = arguments.release
+    launcher = release_launcher(arguments.checkout or release)  # builds it with the user's Maven repository
+    for name, (first_release, count, record) in RECORDINGS.items():
+        if arguments.only not in (None, name) or tuple(map(int, release.split("."))) < first_release:
+            continue
         with workspace(keep_on_failure=True) as (work, cleanup):
             os.chdir(work)
             cleanup.callback(os.chdir, ROOT)
-            recording = Recording(cleanup, work, arguments.release, arguments.prefix, count)
-            if count == 1:
-                recording.record_encrypted_node()
-            else:
-                recording.record_cluster()
-            recording.pack(arguments.release + ("-encrypted" if count == 1 else ""))
+            recording = Recording(cleanup, work, release, launcher, arguments.prefix, count)
+            record(recording)
+            recording.pack(release if name == "cluster" else f"{release}-{name}")
 
 
 if __name__ == "__main__":

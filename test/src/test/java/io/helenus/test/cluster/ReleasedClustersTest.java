@@ -1,5 +1,6 @@
 package io.helenus.test.cluster;
 
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.helenus.engine.EmbeddedResult;
@@ -82,14 +83,7 @@ final class ReleasedClustersTest {
         for (int number : nodes.keySet()) {
             var _ = node(number); // also ends the bootstrap
         }
-        Waiting.until(
-                "at the current feature level",
-                () -> {
-                    String status = tool(NodeTool::run, "upgradestatus");
-                    return status.contains("no upgrade is pending") && !status.contains("DOWN")
-                            ? null
-                            : status;
-                });
+        awaitCurrentLevel();
         assertThat(tool(NodeTool::run, "status").lines().filter(line -> line.startsWith("UN")))
                 .hasSameSizeAs(nodes.keySet());
         if (recorded.containsKey("unplaced")) {
@@ -106,13 +100,13 @@ final class ReleasedClustersTest {
 
     @Tag("extended")
     @ParameterizedTest
-    @ValueSource(strings = {"0.1", "0.2", "1.0", "1.1", "1.2", "1.3"})
+    @ValueSource(strings = {"0.1", "0.2", "1.0", "1.1", "1.2", "1.3", "2.0"})
     void soDoThoseOfTheOtherReleases(String release) throws Exception {
         aKilledClusterOpensWhole(release);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"1.1", "1.3"})
+    @ValueSource(strings = {"1.1", "2.0"})
     void aKilledEncryptedNodeOpensWhole(String release) throws Exception {
         unpack(release + "-encrypted");
         start(0);
@@ -121,9 +115,73 @@ final class ReleasedClustersTest {
 
     @Tag("extended")
     @ParameterizedTest
-    @ValueSource(strings = {"0.3", "1.0", "1.2"})
+    @ValueSource(strings = {"0.3", "1.0", "1.2", "1.3"})
     void soDoTheEncryptedNodesOfTheOtherReleases(String release) throws Exception {
         aKilledEncryptedNodeOpensWhole(release);
+    }
+
+    @Tag("extended")
+    @ParameterizedTest
+    @ValueSource(strings = "2.0")
+    void aPausedJoinAndTheNewerFeaturesGoOn(String release) throws Exception {
+        unpack(release + "-features");
+        for (int number = 0; number <= JOINING; number++) {
+            start(number);
+        }
+        for (int number : nodes.keySet()) {
+            var _ = node(number);
+        }
+        awaitCurrentLevel();
+        assertThat(tool(NodeTool::run, "status")).containsPattern("Handover for the bootstrap.*paused");
+        checkGrownTables("QUORUM");
+
+        var _ = tool(NodeTool::run, "resumehandover");
+        Waiting.until(
+                "joined",
+                () -> {
+                    String status = tool(NodeTool::run, "status");
+                    return status.contains("UJ ") ? status : null;
+                });
+        checkGrownTables("ALL");
+        checkNewerMetadata();
+        try (var items = new RecordedItems(node(0).dynamoDbEndpoint().orElseThrow(), clock)) {
+            items.checkTables();
+            items.checkJobs();
+            items.checkBackup();
+            items.checkUpdate();
+        }
+        checkDataAndBackups();
+    }
+
+    private void awaitCurrentLevel() throws IOException {
+        Waiting.until(
+                "at the current feature level",
+                () -> {
+                    String status = tool(NodeTool::run, "upgradestatus");
+                    return status.contains("no upgrade is pending") && !status.contains("DOWN")
+                            ? null
+                            : status;
+                });
+    }
+
+    private void checkGrownTables(String level) throws IOException {
+        for (String table : List.of("automatic", "placed", "by_v")) {
+            assertThat(whenAvailable(level, "grown." + table)).as(table).isEqualTo(rows("grown"));
+        }
+    }
+
+    private void checkNewerMetadata() {
+        EmbeddedSession session = session("QUORUM");
+        assertThat(session.execute("DESCRIBE KEYSPACE grown").rows().stream().map(row -> (String) row.get("create_statement")).collect(joining()))
+                .contains("auto_replication_factor = 3", "'dc1': '2'", "max_write_request_units", "purge_within_seconds");
+        assertThat(session.execute("LIST ALL PERMISSIONS OF acme").one().get("permission"))
+                .isEqualTo("SELECT WHERE PARTITION KEY LIKE '${attribute:tenant}#%'");
+        assertThat(session.execute("SELECT value FROM system_views.settings WHERE name = 'compaction_throughput'").one().get("value"))
+                .isEqualTo("7MiB/s");
+
+        session.execute("ALTER TABLE grown.placed RESTORE COLUMN dropped");
+        assertThat(session.execute("SELECT dropped FROM grown.placed WHERE id = 1").one().get("dropped"))
+                .isEqualTo(7);
     }
 
     private void checkDataAndBackups() throws IOException {
@@ -338,6 +396,10 @@ final class ReleasedClustersTest {
             node.set("backup_location", directory.resolve("store").toUri().toString())
                     .set("authenticator", "PasswordAuthenticator")
                     .set("authorizer", "CassandraAuthorizer");
+        }
+        Path lake = directory.resolve("lake");
+        if (Files.exists(lake)) {
+            node.set("dynamodb_port", "0").set("dynamodb_export_locations", lake.toUri().toString());
         }
         Path key = directory.resolve("keys/key");
         if (Files.exists(key)) {
