@@ -189,8 +189,8 @@ step_lint() {
   test/bench/publish.py --check
 }
 
-extended_step previous-release 1200 'builds release 1.3, unless it is cached'
-step_previous_release() { test/cluster/release.sh 1.3; }
+extended_step previous-release 1200 'builds release 2.0, unless it is cached'
+step_previous_release() { test/cluster/release.sh 2.0; }
 
 extended_step example 1200 'mvn install and the packages; two separate Maven projects that use the artifacts'
 step_example() {
@@ -259,16 +259,19 @@ step_compression() { short_lived test/cluster/compression.sh 127.0.48.1; }
 extended_step backup 1200 'backups to S3, restored into two nodes and into five'
 step_backup() { test/cluster/backup.py s3; }
 
-extended_step upgrade 1500 'a held upgrade from release 1.3 under load: rolled back, repeated and finalized'
+extended_step upgrade 1500 'a held upgrade from release 2.0 under load: rolled back, repeated and finalized'
 step_upgrade() { test/cluster/upgrade.sh --first-address 127.0.213.1; }
 
-extended_step upgrade-secured 1500 'the same with the passwords and TLS of release 1.3'
+extended_step upgrade-secured 1500 'the same with the passwords and TLS of release 2.0'
 step_upgrade_secured() { test/cluster/upgrade.sh --access secured; }
 
-extended_step mixed-streaming 900 'a join, a replacement and a decommission among nodes of release 1.3'
+extended_step upgrade-join 1200 'an upgrade from release 2.0 under load, in the middle of a join'
+step_upgrade_join() { test/cluster/upgrade_join.sh; }
+
+extended_step mixed-streaming 900 'a join, a replacement and a decommission among nodes of release 2.0'
 step_mixed_streaming() { test/cluster/mixed_streaming.py; }
 
-extended_step secure-switch 1200 "the manual's steps upgrade and close an open cluster of release 1.3 under load"
+extended_step secure-switch 1200 "the manual's steps close an open cluster under load"
 step_secure_switch() { test/cluster/secure.sh; }
 
 extended_step passwords 600 'a password rotation under load, access key times and revoked certificates on three nodes'
@@ -315,9 +318,6 @@ step_global_tables() { test/dynamodb/global_tables.py; }
 
 extended_step regional-tables 900 'a single-region table beside a second site: residency, isolation and erasure'
 step_regional_tables() { test/dynamodb/regional_tables.py; }
-
-extended_step upgrade-regions 900 'two regions of release 1.3 are upgraded, and a table is made single-region'
-step_upgrade_regions() { test/dynamodb/upgrade_regions.py; }
 
 extended_step global-streams 300 'the streams, expiry and lag of a global table through a cut'
 step_global_streams() { test/dynamodb/global_streams.py; }

@@ -82,4 +82,4 @@ grep -h '^Tests run:.*Time' "$work"/example-java17/target/surefire-reports/*.txt
 if compgen -G "$work/tmp/helenus-test-*" >/dev/null; then
   fail "the tests left the directory of a node behind"
 fi
-MAVEN_OPTS="-XX:TieredStopAtLevel=1 ${MAVEN_OPTS:-}" test/manual/released_examples.py --repository "$repository" 1.3
+MAVEN_OPTS="-XX:TieredStopAtLevel=1 ${MAVEN_OPTS:-}" test/manual/released_examples.py --repository "$repository" 2.0

@@ -9,8 +9,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 
-/// The DynamoDB part of [StoredFormats]: a table whose stream was enabled twice, and some items. From feature level 10, their
-/// updates would store version 6 of a register: for the receipt of an invocation id, and for a group of transactions with a stream.
+/// The DynamoDB part of [StoredFormats]: a table whose stream was enabled twice, and some items. Their
+/// updates store registers with the receipt of an invocation id, and with a group of transactions.
 record StoredItems(String host) {
     private static final int TRANSACTIONS = 8;
     private static final String TABLE = "'TableName':'items',";

@@ -23,9 +23,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
 
-/// The load of `upgrade.sh` and `secure.sh`: `UpgradeLoad.java ADDRESS...`. One thread each runs writes with reads, LWTs, counter
-/// updates, logged batches into a change feed, transactions and writes to a table with a view, all at QUORUM with the driver's
-/// default retry policy. The first failed request or wrong result ends the process with exit code 1.
+/// The load of `upgrade.sh`, `upgrade_join.sh` and `secure.sh`: `UpgradeLoad.java ADDRESS...`.
+/// One thread each runs writes with reads, LWTs, counter updates, logged batches into a change feed, transactions and
+/// writes to a table with a view, all at QUORUM with the driver's default retry policy.
+/// The first failed request or wrong result ends the process with exit code 1.
 /// [ContendedVersions] adds contended LWTs and transactions. Only these may time out or end unknown, until the step `risen`.
 ///
 /// A driver cannot retry an LWT, a transaction or a counter update whose connection closes under it, so these avoid a
@@ -46,6 +47,7 @@ import java.util.function.IntConsumer;
 /// | `restore TEXT` | after `end`: `RESTORE TABLE` has returned the same rows |
 public final class UpgradeLoad {
     private static final int ROUNDS_PER_STEP = Integer.getInteger("rounds", 30);
+    private static final int AUTO_FACTOR = Integer.getInteger("auto.factor", 0); // 0 for three replicas
     private static final int VIEW_ROWS = 20;
     private static final int ROUNDS_PER_RACE = 20;
     private static final Duration PAUSE = Duration.ofMillis(Integer.getInteger("pause.millis", 10));
@@ -145,9 +147,10 @@ public final class UpgradeLoad {
     }
 
     private void createSchema() {
+        String growth = AUTO_FACTOR == 0 ? "" : " AND auto_replication_factor = " + AUTO_FACTOR;
         for (String cql :
                 List.of(
-                        "KEYSPACE up WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3}",
+                        "KEYSPACE up WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3}" + growth,
                         "TABLE up.plain (k int PRIMARY KEY, v int)",
                         "TABLE up.lwt (k int PRIMARY KEY, v int)",
                         "TABLE up.counts (k int PRIMARY KEY, v counter)",

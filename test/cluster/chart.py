@@ -23,7 +23,7 @@ from private_network import enter_private_network
 IMAGE = "registry.example.com/helenus:1"
 ZONES = ["eu-west-1a", "eu-west-1b", "eu-west-1c"]
 FIRST, SECOND, THIRD = (f"db-{zone}-0" for zone in ZONES)
-OLD_IMAGE = "helenus:1.3"
+OLD_IMAGE = "helenus:2.0"
 NETWORK = "10.114.0."
 MORE_VALUES = """
 dynamodbPort: 8000
@@ -180,15 +180,14 @@ def credentials(release: Release) -> None:
 
 
 def closing(release: Release) -> None:
-    """An open release of 1.3 refuses the new default, and closes in three steps under load."""
-    release.install(f"--set=image={OLD_IMAGE}",
-                    chart=release.kubelet.images[OLD_IMAGE] / "conf/deploy/helm")
+    """An open release refuses to close at once, and closes in three steps under load."""
+    release.install(f"--set=image={IMAGE},access=open")
     before, release.login = release.nodes(), ("app", PASSWORD)
     with release.load(ready_min=2):
-        refusal = release.upgrade(f"--set=image={IMAGE}", succeeds=False)
+        refusal = release.upgrade("--set=access=closed", succeeds=False)
         assert "access=open" in refusal and "access=closing-1" in refusal, refusal
         assert release.ready() == before
-        release.upgrade(f"--set=image={IMAGE},access=closing-1", *WAIT)
+        release.upgrade("--set=access=closing-1", *WAIT)
         release.nodes()["db-0"].execute("cqlsh", "-e", f"""
             CREATE ROLE app WITH LOGIN = true AND PASSWORD = '{PASSWORD}';
             GRANT ALL PERMISSIONS ON KEYSPACE ks TO app""")
@@ -216,7 +215,7 @@ def one_zone(release: Release) -> None:
 
 
 def upgrade(release: Release) -> None:
-    release.install(f"--set=image={OLD_IMAGE},replicas=1,zones={{{','.join(ZONES)}}}",
+    release.install(f"--set=image={OLD_IMAGE},access=open,replicas=1,zones={{{','.join(ZONES)}}}",
                     chart=release.kubelet.images[OLD_IMAGE] / "conf/deploy/helm")
     claims, name = release.kubectl("get", "pvc", "-o=jsonpath={..uid}"), release.cluster_name()
     with release.load(ready_min=2):
@@ -229,9 +228,9 @@ def upgrade(release: Release) -> None:
 
 def old_image(release: Release) -> None:
     """Holds an upgrade, without the defaults of the chart's new values, and returns to the old image."""
-    release.install(f"--set=image={OLD_IMAGE},replicas=1",
+    release.install(f"--set=image={OLD_IMAGE},access=open,replicas=1",
                     chart=release.kubelet.images[OLD_IMAGE] / "conf/deploy/helm")
-    release.upgrade(f"--set=image={IMAGE},access=open,settings.hold_feature_level=9", *WAIT)
+    release.upgrade(f"--set=image={IMAGE},access=open,settings.hold_feature_level=10", *WAIT)
     assert release.ready()["db-0"].container["image"] == IMAGE
     release.helm("upgrade", CHART, "--reset-then-reuse-values", *WAIT,
                  f"--set=image={OLD_IMAGE},jobs.image={IMAGE},settings.hold_feature_level=null")
@@ -242,7 +241,7 @@ def rendered(release: Release) -> None:
     """Upgrades with manifests from "helm template", which cannot look up the release."""
     manifests, names = release.kubelet.work / "manifests.yaml", set()
     for image, chart in (OLD_IMAGE, release.kubelet.images[OLD_IMAGE] / "conf/deploy/helm"), (IMAGE, CHART):
-        options = f"--set=image={image},replicas=1" + (",access=open" if chart == CHART else "")
+        options = f"--set=image={image},replicas=1,access=open"
         manifests.write_text(release.helm("template", chart, "--no-hooks", options))
         release.kubectl("apply", f"--filename={manifests}")
         wait_until(f"{image} is ready", lambda: any(
@@ -282,8 +281,8 @@ def main() -> None:
     if unknown := set(options.scenarios) - set(names):
         parser.error(f"unknown scenarios: {' '.join(unknown)}")
     images = {IMAGE: ROOT}
-    if {"closing", "upgrade", "old-image", "rendered"} & set(options.scenarios):
-        images[OLD_IMAGE] = release_checkout("1.3")
+    if {"upgrade", "old-image", "rendered"} & set(options.scenarios):
+        images[OLD_IMAGE] = release_checkout("2.0")
     install_programs()
     enter_private_network(NETWORK)
     with workspace(keep_on_failure=True) as (work, cleanup):

@@ -114,7 +114,7 @@ class Scenario:
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--release", default="1.3", help="a release, a commit or a checkout")
+    parser.add_argument("--release", default="2.0", help="a release, a commit or a checkout")
     parser.add_argument("--network", default="127.0.59")
     options = parser.parse_args()
     old = release_launcher(options.release)

@@ -1,9 +1,8 @@
 #!/usr/bin/env bash
 # Runs the steps of "Closing a running cluster" in tools/manual/operate/secure.md, under load at QUORUM (UpgradeLoad.java).
-# The three nodes begin open, on release 1.3, in a network namespace. Exits with 1 if a request fails, a write is lost, or
+# The three nodes begin open, in a network namespace. Exits with 1 if a request fails, a write is lost, or
 # the cluster is not closed afterwards.
 set -euo pipefail
-old=$("${BASH_SOURCE[0]%/*}/release.sh" 1.3)
 # shellcheck source=test/cluster/namespace.sh
 . "${BASH_SOURCE[0]%/*}/namespace.sh"
 cd "${BASH_SOURCE[0]%/*}"
@@ -15,6 +14,10 @@ PATH=$root/tools/bin:$PATH
 
 # What the manual's commands use.
 export CQLSH_HOST=${nodes[0]} KEYSPACE=up APP_PASSWORD=App-$((RANDOM % 10000))-Secret-27 PASSWORD=Super-Secret-$RANDOM
+
+launch_open() { # node number
+  launch "$1" "$root" --set allow_unauthenticated_access=true
+}
 
 rolling_restart() { # options
   local i
@@ -40,7 +43,7 @@ refused() { # what is tried, text of the refusal, command
 
 files_of_node() { find "$work/2" -printf '%p %s %m %T@\n' | sort; }
 
-upgrade_is_refused() { # text of the refusal
+start_is_refused() { # text of the refusal
   local before
   before=$(files_of_node)
   launch_node 2 --address "${nodes[2]}" --seeds "${nodes[2]}" --dc dc1
@@ -50,15 +53,15 @@ upgrade_is_refused() { # text of the refusal
 }
 
 for i in 0 1 2; do
-  launch "$i" "$old"
+  launch_open "$i"
 done
 for i in 0 1 2; do
   await_ready "$i"
 done
 stop_node 2
-upgrade_is_refused HELENUS_SUPERUSER_PASSWORD
-HELENUS_SUPERUSER_PASSWORD=$PASSWORD upgrade_is_refused HELENUS_CLUSTER_SECRET
-launch 2 "$old"
+start_is_refused HELENUS_SUPERUSER_PASSWORD
+HELENUS_SUPERUSER_PASSWORD=$PASSWORD start_is_refused HELENUS_CLUSTER_SECRET
+launch_open 2
 await_ready 2
 
 driver=-Ddatastax-java-driver.advanced.auth-provider
@@ -75,6 +78,7 @@ refused 'A client without credentials' 'Connection error' env -u HELENUS_PASSWOR
 refused 'A wrong password' 'incorrect' cqlsh -u app -p wrong -e 'DESCRIBE KEYSPACES'
 refused 'A statement without permission' 'Unauthorized' cqlsh -u app -p "$APP_PASSWORD" -e 'CREATE ROLE intruder'
 SSL_CERTFILE=$work/2/ca.pem cqlsh --ssl -u app -p "$APP_PASSWORD" -e 'SELECT v FROM up.lwt' >/dev/null
-launch 3 "$old"
+unset HELENUS_SUPERUSER_PASSWORD HELENUS_CLUSTER_SECRET
+launch_open 3
 await_output 3 'it requires TLS' "$work/3/logs/helenus.log"
 echo "The cluster is closed, after $SECONDS s"

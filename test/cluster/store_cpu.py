@@ -90,7 +90,7 @@ def is_compiler(thread: Path) -> bool:
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--release", default="1.3", help="as for release.sh")
+    parser.add_argument("--release", default="2.0", help="as for release.sh")
     parser.add_argument("--network", default="127.0.123.")
     parser.add_argument("--mib", type=int, default=64, help="the size of the table")
     parser.add_argument("--reads", type=int, default=2000, help="in each round")

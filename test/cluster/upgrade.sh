@@ -11,7 +11,7 @@
 # DIRECTORY is a built checkout of that release; without one, release.sh builds it. A secured cluster has the passwords,
 # permissions and TLS of the old release's "security init", and runs beyond loopback, in a network namespace.
 set -euo pipefail
-arguments=("$@") released=1.3 level=9 old='' first_address=127.0.0.1 access=open
+arguments=("$@") released=2.0 level=10 old='' first_address=127.0.0.1 access=open
 while [ $# -gt 0 ]; do
   [ $# -ge 2 ] || { echo "Option $1 needs a value" >&2; exit 2; }
   case $1 in
