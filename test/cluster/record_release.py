@@ -363,7 +363,7 @@ def main() -> None:
     os.environ.update(HELENUS_SUPERUSER_PASSWORD=LOGIN[1], HELENUS_USERNAME=LOGIN[0],
                       HELENUS_PASSWORD=LOGIN[1])
     release = arguments.release
-    launcher = release_launcher(arguments.checkout or release)  # builds it with the user's Maven repository
+    launcher = release_launcher(arguments.checkout or release)  # with the user's Maven repository
     for name, (first_release, count, record) in RECORDINGS.items():
         if arguments.only not in (None, name) or tuple(map(int, release.split("."))) < first_release:
             continue

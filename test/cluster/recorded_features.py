@@ -11,7 +11,7 @@ from typing import Any
 from harness import ROOT, wait_until
 
 sys.path.append(str(ROOT / "test/dynamodb"))
-from endpoints import PORT, Endpoint, Json
+from endpoints import PORT, Endpoint, Json  # noqa: E402
 
 KEY = ("recorded-key", "recorded-secret-of-the-key")
 ROWS = 60
@@ -106,7 +106,8 @@ class Features:
 
     def begin_export(self, prefix: str) -> str:
         """It waits for 10 s before it reads the archive."""
-        export = self.call("ExportTableToPointInTime", TableArn=self.table_arn, S3Bucket="lake", S3Prefix=prefix)
+        export = self.call("ExportTableToPointInTime", TableArn=self.table_arn,
+                           S3Bucket="lake", S3Prefix=prefix)
         return export["ExportDescription"]["ExportArn"]
 
     def run_jobs(self) -> None:

@@ -45,13 +45,15 @@ final class RecordedItems implements AutoCloseable {
                         .region(Region.US_EAST_1)
                         .defaultsMode(DefaultsMode.LEGACY)
                         .credentialsProvider(StaticCredentialsProvider.create(key))
-                        .authSchemeProvider(request -> withClock(schemes.resolveAuthScheme(request), clock))
+                        .authSchemeProvider(
+                                request -> withClock(schemes.resolveAuthScheme(request), clock))
                         .build();
     }
 
     private static List<AuthSchemeOption> withClock(List<AuthSchemeOption> schemes, Clock clock) {
         return schemes.stream()
-                .map(each -> each.toBuilder().putSignerProperty(HttpSigner.SIGNING_CLOCK, clock).build())
+                .map(each ->
+                        each.toBuilder().putSignerProperty(HttpSigner.SIGNING_CLOCK, clock).build())
                 .toList();
     }
 
@@ -68,11 +70,20 @@ final class RecordedItems implements AutoCloseable {
                 .containsExactly(ImportStatus.COMPLETED);
         Waiting.until(
                 "exported",
-                () -> exports().stream().anyMatch(each -> each.exportStatus() == ExportStatus.IN_PROGRESS) ? exports().toString() : null);
+                () ->
+                        exports().stream()
+                                        .anyMatch(each ->
+                                                each.exportStatus() == ExportStatus.IN_PROGRESS)
+                                ? exports().toString()
+                                : null);
         assertThat(exports()).hasSize(2);
         for (ExportSummary each : exports()) {
-            var export = client.describeExport(request -> request.exportArn(each.exportArn())).exportDescription();
-            assertThat(export.exportStatus()).as(export::toString).isEqualTo(ExportStatus.COMPLETED);
+            var export =
+                    client.describeExport(request -> request.exportArn(each.exportArn()))
+                            .exportDescription();
+            assertThat(export.exportStatus())
+                    .as(export::toString)
+                    .isEqualTo(ExportStatus.COMPLETED);
             assertThat(export.itemCount()).isEqualTo(ITEMS.size());
         }
     }
@@ -83,11 +94,14 @@ final class RecordedItems implements AutoCloseable {
 
     void checkBackup() throws IOException {
         String backup = client.listBackups().backupSummaries().getFirst().backupArn();
-        var _ = client.restoreTableFromBackup(request -> request.backupArn(backup).targetTableName("restored"));
+        var _ =
+                client.restoreTableFromBackup(
+                        request -> request.backupArn(backup).targetTableName("restored"));
         Waiting.until(
                 "restored",
                 () -> {
-                    var table = client.describeTable(request -> request.tableName("restored")).table();
+                    var table =
+                            client.describeTable(request -> request.tableName("restored")).table();
                     return table.tableStatus() == TableStatus.ACTIVE ? null : table.toString();
                 });
         assertThat(scan("restored", null)).isEqualTo(ITEMS);
@@ -100,14 +114,16 @@ final class RecordedItems implements AutoCloseable {
                         request.tableName("orders")
                                 .key(Map.of("k", AttributeValue.fromS("item-0")))
                                 .updateExpression("ADD n :one")
-                                .expressionAttributeValues(Map.of(":one", AttributeValue.fromN("1")))
+                                .expressionAttributeValues(
+                                        Map.of(":one", AttributeValue.fromN("1")))
                                 .returnValues(ReturnValue.ALL_NEW));
         assertThat(updated.attributes()).containsEntry("n", AttributeValue.fromN("3"));
     }
 
     private Map<String, String> scan(String table, String index) {
         return client
-                .scanPaginator(request -> request.tableName(table).indexName(index).consistentRead(index == null))
+                .scanPaginator(request ->
+                        request.tableName(table).indexName(index).consistentRead(index == null))
                 .items()
                 .stream()
                 .collect(toMap(item -> item.get("k").s(), item -> item.get("n").n()));

@@ -132,7 +132,8 @@ final class ReleasedClustersTest {
             var _ = node(number);
         }
         awaitCurrentLevel();
-        assertThat(tool(NodeTool::run, "status")).containsPattern("Handover for the bootstrap.*paused");
+        assertThat(tool(NodeTool::run, "status"))
+                .containsPattern("Handover for the bootstrap.*paused");
         checkGrownTables("QUORUM");
 
         var _ = tool(NodeTool::run, "resumehandover");
@@ -172,15 +173,29 @@ final class ReleasedClustersTest {
 
     private void checkNewerMetadata() {
         EmbeddedSession session = session("QUORUM");
-        assertThat(session.execute("DESCRIBE KEYSPACE grown").rows().stream().map(row -> (String) row.get("create_statement")).collect(joining()))
-                .contains("auto_replication_factor = 3", "'dc1': '2'", "max_write_request_units", "purge_within_seconds");
+        assertThat(
+                        session.execute("DESCRIBE KEYSPACE grown").rows().stream()
+                                .map(row -> (String) row.get("create_statement"))
+                                .collect(joining()))
+                .contains(
+                        "auto_replication_factor = 3",
+                        "'dc1': '2'",
+                        "max_write_request_units",
+                        "purge_within_seconds");
         assertThat(session.execute("LIST ALL PERMISSIONS OF acme").one().get("permission"))
                 .isEqualTo("SELECT WHERE PARTITION KEY LIKE '${attribute:tenant}#%'");
-        assertThat(session.execute("SELECT value FROM system_views.settings WHERE name = 'compaction_throughput'").one().get("value"))
+        assertThat(
+                        session.execute(
+                                        "SELECT value FROM system_views.settings WHERE name = 'compaction_throughput'")
+                                .one()
+                                .get("value"))
                 .isEqualTo("7MiB/s");
 
         session.execute("ALTER TABLE grown.placed RESTORE COLUMN dropped");
-        assertThat(session.execute("SELECT dropped FROM grown.placed WHERE id = 1").one().get("dropped"))
+        assertThat(
+                        session.execute("SELECT dropped FROM grown.placed WHERE id = 1")
+                                .one()
+                                .get("dropped"))
                 .isEqualTo(7);
     }
 
@@ -399,7 +414,8 @@ final class ReleasedClustersTest {
         }
         Path lake = directory.resolve("lake");
         if (Files.exists(lake)) {
-            node.set("dynamodb_port", "0").set("dynamodb_export_locations", lake.toUri().toString());
+            node.set("dynamodb_port", "0")
+                    .set("dynamodb_export_locations", lake.toUri().toString());
         }
         Path key = directory.resolve("keys/key");
         if (Files.exists(key)) {
