@@ -34,6 +34,9 @@
 # replace_address: ""
 # replace_address_first_boot: ""
 
+# Lets this node replace one that has the last replica of some rows, which are then lost.
+# replace_accept_data_loss: false
+
 # How long a metadata member may be down before another node takes over that role. The node stays in the
 # cluster, and can be a member again once it has been up for as long.
 # metadata_member_replace_after: 10m

@@ -7,14 +7,18 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Plans the replication changes that keep the factors of keyspaces and tables with `auto_replication_factor` in step with the number
-/// of nodes. It never adds or removes a data centre. Stateless.
+/// Keeps the factors of keyspaces and tables with `auto_replication_factor` in step with the number of nodes. It never adds or removes a
+/// data centre, and a node that is down changes nothing. Stateless.
 ///
-/// | change | when |
-/// |---|---|
-/// | lower a factor | it exceeds the number of nodes, after a decommission or removal |
-/// | raise a factor | the ring is stable, all its nodes can receive data, and automation is not paused |
-/// | undo a raise that is still streaming | a node is down, because writes wait for all pending replicas |
+/// | a factor | when | by |
+/// |---|---|---|
+/// | rises | a joiner registers, and each node of its data centre is a replica | the entry that registers it |
+/// | falls | that joiner is dropped before it serves reads | the entry that drops it |
+/// | falls | it exceeds the number of nodes, after a decommission or removal | a replication change, which synchronises the remaining replicas |
+/// | rises | it is below the target and the number of nodes, as after an `ALTER`. All nodes must be able to receive data, and automation must not be paused | a replication change |
+///
+/// The first two change no natural replica, so they need no [Relocation]. The bootstrap streams the data, and the old replicas lose no
+/// range. [io.helenus.engine.cluster.placement] counts the quorums meanwhile.
 public final class AutomaticReplication {
     private AutomaticReplication() {}
 
@@ -38,21 +42,73 @@ public final class AutomaticReplication {
         return groups.stream()
                 .anyMatch(group ->
                         isFollowing(state, group)
-                                && (state.relocationOf(group) != null
-                                        || isTooHigh(state, group)
+                                && (isTooHigh(state, group)
                                         || !raised(state, group).equals(group.replication())));
     }
 
     /// The next change; null if none is due.
     public static @Nullable ClusterTransformation next(
-            ClusterState state, Predicate<Member> isUp, Predicate<Member> takesRanges) {
+            ClusterState state, Predicate<Member> takesRanges) {
         for (ReplicationGroup group : state.schema().groups()) {
             ReplicationParams wanted =
                     isFollowing(state, group)
-                            ? wanted(state, group, isUp, takesRanges)
+                            ? wanted(state, group, takesRanges)
                             : group.replication();
             if (!wanted.equals(group.replication())) {
                 return new ClusterTransformation.ChangeSchema(group.alter(wanted));
+            }
+        }
+        return null;
+    }
+
+    /// A replication after one node has begun to bootstrap, or was dropped before it served reads.
+    ///
+    /// @param others the other nodes of the cluster, without those that are being replaced
+    static ReplicationParams following(
+            ReplicationParams replication,
+            ClusterNode joiner,
+            boolean isAdded,
+            List<ClusterNode> others) {
+        String home = joiner.location().dataCenter();
+        return replication.resized((datacenter, factor) -> {
+            if (!replication.isAutomatic() || (datacenter != null && !datacenter.equals(home))) {
+                return factor;
+            }
+            long nodes =
+                    others.stream()
+                            .filter(node ->
+                                    datacenter == null || node.location().dataCenter().equals(home))
+                            .count();
+            if (nodes == 0) {
+                return factor;
+            }
+            if (isAdded) {
+                return factor == nodes && factor < replication.autoFactor() ? factor + 1 : factor;
+            }
+            return factor > nodes ? factor - 1 : factor;
+        });
+    }
+
+    /// A group that has fewer replicas than it wants, although there are nodes for them; null if there is none. A ring change would
+    /// delete copies of its rows.
+    ///
+    /// @param isAffected whether the change concerns a node's data centre
+    static @Nullable ReplicationGroup awaitingIncrease(
+            ClusterState state, Predicate<ClusterNode> isAffected) {
+        List<String> datacenters =
+                state.nodes().values().stream()
+                        .filter(isAffected)
+                        .map(node -> node.location().dataCenter())
+                        .distinct()
+                        .toList();
+        for (ReplicationGroup group : state.placedGroups()) {
+            if (isFollowing(state, group)) {
+                ReplicationParams wanted = raised(state, group, _ -> true);
+                if (datacenters.stream()
+                        .anyMatch(each ->
+                                wanted.factorOf(each) > group.replication().factorOf(each))) {
+                    return group;
+                }
             }
         }
         return null;
@@ -72,10 +128,7 @@ public final class AutomaticReplication {
     }
 
     private static ReplicationParams wanted(
-            ClusterState state,
-            ReplicationGroup group,
-            Predicate<Member> isUp,
-            Predicate<Member> takesRanges) {
+            ClusterState state, ReplicationGroup group, Predicate<Member> takesRanges) {
         ReplicationParams present = group.replication();
         Relocation underWay = state.relocationOf(group);
         if (underWay != null && underWay.hasMoved()) {
@@ -84,16 +137,9 @@ public final class AutomaticReplication {
         if (isTooHigh(state, group)) {
             return lowered(state, group);
         }
-        if (underWay != null) {
-            ReplicationParams before = underWay.before();
-            ReplicationParams undone =
-                    present.resized(
-                            (datacenter, factor) -> Math.min(factor, before.factorOf(datacenter)));
-            boolean isRaise = undone.equals(before) && before.hasSameDatacenters(present);
-            return isRaise && !allReplicas(state, present, isUp) ? before : present;
-        }
         boolean mayRaise =
-                state.nextToMove() == null
+                underWay == null
+                        && state.nextToMove() == null
                         && !state.automation().isPaused()
                         && allReplicas(state, present, takesRanges);
         return mayRaise ? raised(state, group) : present;
@@ -120,10 +166,15 @@ public final class AutomaticReplication {
     }
 
     private static ReplicationParams raised(ClusterState state, ReplicationGroup group) {
+        return raised(state, group, node -> node.state() == NodeState.NORMAL);
+    }
+
+    private static ReplicationParams raised(
+            ClusterState state, ReplicationGroup group, Predicate<ClusterNode> counts) {
         int target = group.replication().autoFactor();
         return group.replication()
                 .resized((datacenter, factor) -> {
-                    int nodes = count(state, datacenter, node -> node.state() == NodeState.NORMAL);
+                    int nodes = count(state, datacenter, counts);
                     return Math.max(factor, Math.min(target, nodes));
                 });
     }

@@ -137,8 +137,13 @@ final class ClusterEdit {
             }
             case TakeOver(UUID hostId) -> takeOver(hostId);
             case Remove(UUID hostId) -> {
-                topology.onRemove(require(hostId));
+                ClusterNode node = require(hostId);
+                boolean isUnusedJoiner = topology.isUnusedJoiner(node);
+                topology.onRemove(node);
                 drop(hostId);
+                if (isUnusedJoiner) {
+                    followJoiner(node, false);
+                }
             }
             case Update(UUID hostId, var endpoint, var clients, String release) -> {
                 ClusterNode node = require(hostId);
@@ -312,7 +317,26 @@ final class ClusterEdit {
                     "The nodes would have %s tokens, the limit is %s"
                             .formatted(count, ClusterCodec.TOKENS_MAX));
         }
+        followJoiner(node, true);
         nodes.put(node.hostId(), node);
+    }
+
+    /// Adapts the automatic factors to a bootstrapping node that is not among the nodes: not yet, or no longer.
+    private void followJoiner(ClusterNode joiner, boolean isAdded) {
+        TopologyOperations operations = operations();
+        if (featureLevel < FeatureLevel.JOIN_ADDS_REPLICAS
+                || operations.failovers().containsKey(joiner.location().dataCenter())) {
+            return;
+        }
+        List<ClusterNode> others =
+                nodes.values().stream()
+                        .filter(node -> operations.replacementOf(node.hostId()) == null)
+                        .toList();
+        schema =
+                replication.resize(
+                        schema,
+                        factors ->
+                                AutomaticReplication.following(factors, joiner, isAdded, others));
     }
 
     private void requireFree(Endpoint endpoint, UUID hostId) {

@@ -1,6 +1,5 @@
 package io.helenus.engine.cluster;
 
-import io.helenus.engine.schema.ReplicationGroup;
 import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.SchemaTransformation;
 import io.helenus.engine.schema.ddl.DdlPlan;
@@ -11,6 +10,7 @@ import io.helenus.gossip.ring.Ring;
 import io.helenus.gossip.ring.TokenAllocator;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -204,11 +204,11 @@ public final class ClusterPlans {
             }
             return new ClusterTransformation.Abort(hostId);
         }
-        ReplicationGroup group = state.groupWithOneReplica();
-        if (!isUp && group != null) {
-            throw new InvalidTransformationException(
-                    "Node %s is down, and has the only replica of a part of %s. Start it, or give up those rows with 'helenus node removenode %s'"
-                            .formatted(node, group, hostId));
+        if (!isUp) {
+            LastCopies.on(state, Set.of(hostId))
+                    .requireNone(
+                            "run 'helenus node removenode %s --accept-data-loss'"
+                                    .formatted(hostId));
         }
         if (state.operations().of(hostId) instanceof NodeOperation.Replacement) {
             if (isUp) {

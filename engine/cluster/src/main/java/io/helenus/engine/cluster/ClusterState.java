@@ -452,14 +452,6 @@ public final class ClusterState {
         return handover == null || handover.isPaused() ? null : handover.current();
     }
 
-    /// A group that loses rows with any of its nodes; null if there is none.
-    public @Nullable ReplicationGroup groupWithOneReplica() {
-        return placedGroups().stream()
-                .filter(group -> readBy(group).totalFactor() == 1)
-                .findFirst()
-                .orElse(null);
-    }
-
     /// Whether a table's own replication has settled without a node's data centre, so that the node must keep nothing of it.
     public boolean excludes(UUID table, UUID hostId) {
         ReplicationGroup group = schema.groupOf(table);

@@ -38,6 +38,9 @@ public final class FeatureLevel {
     /// Every node supports internode version 12, and may store formats that release 2.0 cannot read.
     public static final int ELEVEN = 11;
 
+    /// The entry that registers a joiner raises the automatic replication factors, and no replication change may leave a table without replicas.
+    public static final int JOIN_ADDS_REPLICAS = ELEVEN;
+
     /// The highest level that this release supports.
     public static final int CURRENT = ELEVEN;
 

@@ -43,6 +43,7 @@ public final class MembershipChange implements StagedChange {
     private volatile boolean isWithdrawn;
     private volatile boolean hasYielded;
     private volatile boolean isForced = true;
+    private volatile @Nullable String acceptance; // null if the last copies may be lost
     private volatile Predicate<ClusterNode> isUp = _ -> true;
 
     private MembershipChange(
@@ -98,6 +99,14 @@ public final class MembershipChange implements StagedChange {
         return this;
     }
 
+    /// Makes a removal or replacement fail before it begins if the dead node has the [LastCopies] of any rows.
+    ///
+    /// @param remedy what the operator can do to accept their loss; null if it has been accepted
+    public MembershipChange keepingLastCopies(@Nullable String remedy) {
+        acceptance = remedy;
+        return this;
+    }
+
     /// Makes a decommission wait while the metadata members that are up need this node for their majority.
     public MembershipChange withLiveness(Predicate<ClusterNode> isNodeUp) {
         isUp = isNodeUp;
@@ -144,7 +153,7 @@ public final class MembershipChange implements StagedChange {
             }
             requirePlaced(state, hasTables);
             Step first = beforeRegistering(state, hasTables);
-            return first == null ? change(registration.plan(state)) : first;
+            return first == null ? register(state, registration) : first;
         }
         registeredEpoch = state.epoch();
         if (node.state().shown() == NodeState.LEAVING) {
@@ -177,10 +186,27 @@ public final class MembershipChange implements StagedChange {
         };
     }
 
+    private Step register(ClusterState state, ClusterPlanner registration) {
+        ClusterTransformation entry = registration.plan(state);
+        Wait wait =
+                entry == null || replaced != null || !state.hasUserTables()
+                        ? null
+                        : ReplicationChecks.waitForReplicas(state.preview(entry));
+        return wait == null ? change(entry) : wait;
+    }
+
+    private void requireOtherCopies(ClusterState state, UUID dead) {
+        String remedy = acceptance;
+        if (remedy != null) {
+            LastCopies.on(state, Set.of(dead)).requireNone(remedy);
+        }
+    }
+
     private @Nullable Step beforeRegistering(ClusterState state, boolean hasTables) {
         if (replaced != null) {
             ClusterNode dead = state.require(replaced);
             OperationChecks.requireReplaceable(state, dead, dead.location());
+            requireOtherCopies(state, replaced);
             return hasTables ? overtake(state, dead) : null;
         }
         ClusterNode other = hasTables ? state.nextToMove() : null;
@@ -233,6 +259,9 @@ public final class MembershipChange implements StagedChange {
                             .formatted(remover == null ? "decommission" : "removal", node));
         }
         NodeOperation operation = state.operations().of(hostId);
+        if (remover != null && !(operation instanceof NodeOperation.Removal)) {
+            requireOtherCopies(state, hostId);
+        }
         if (operation instanceof NodeOperation.InGroup) {
             return leaveGroup(state, node);
         }

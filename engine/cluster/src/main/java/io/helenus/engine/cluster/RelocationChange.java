@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Streaming covers the writes from before the change. In both phases a later write waits for at least one new replica.
 ///
-/// It waits for a ring change that has already begun; see [ReplicationChecks].
+/// It waits for a ring change that has already begun; see [ReplicationChecks]. It is reverted if all nodes of the new replication are
+/// removed while it streams, because the old replicas have the last copy.
 public final class RelocationChange implements StagedChange {
     private static final Done DONE = new Done();
 
@@ -61,6 +62,13 @@ public final class RelocationChange implements StagedChange {
             return new Wait(
                     "The replication change of %s waits until node %s is no longer %s"
                             .formatted(state.schema().group(group), node, node.state()));
+        }
+        ReplicationGroup subject = Objects.requireNonNull(state.schema().group(group));
+        if (!relocation.hasMoved()
+                && OperationChecks.hasReplicas(state.ring(), relocation.before())
+                && !OperationChecks.hasReplicas(state.ring(), subject.replication())) {
+            return new Change(
+                    new ClusterTransformation.ChangeSchema(subject.alter(relocation.before())));
         }
         if (!isUnaltered(relocation)) {
             return relocation.hasMoved() ? new Settle(state) : new MoveRows(state);

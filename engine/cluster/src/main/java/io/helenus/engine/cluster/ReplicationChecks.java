@@ -6,6 +6,7 @@ import io.helenus.gossip.ring.Placement;
 import io.helenus.gossip.ring.ReplicationStrategy;
 import io.helenus.gossip.ring.Ring;
 import java.util.Collection;
+import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
@@ -44,6 +45,58 @@ public final class ReplicationChecks {
         return new StagedChange.Wait(
                 "The %s waits until the replication change of %s has finished streaming; 'helenus node status' shows its progress"
                         .formatted(operation, state.relocatingGroups().getFirst()));
+    }
+
+    /// What a bootstrap has to wait for, because it would move ranges of a table that lacks replicas; null if nothing.
+    ///
+    /// @param registered the state that its registration would lead to
+    static StagedChange.@Nullable Wait waitForReplicas(ClusterState registered) {
+        ReplicationGroup group =
+                AutomaticReplication.awaitingIncrease(
+                        registered, node -> node.state() == NodeState.JOINING);
+        return group == null
+                ? null
+                : new StagedChange.Wait(
+                        "The bootstrap waits, because " + lackOfReplicas(registered, group));
+    }
+
+    /// Refuses to shift tokens while a table lacks replicas for which there are nodes.
+    public static void requireRaisedFactors(ClusterState state) {
+        ReplicationGroup group = AutomaticReplication.awaitingIncrease(state, _ -> true);
+        if (group != null) {
+            throw new InvalidTransformationException(
+                    "Cannot move tokens, because " + lackOfReplicas(state, group));
+        }
+    }
+
+    private static String lackOfReplicas(ClusterState state, ReplicationGroup group) {
+        return "that would delete copies of %s before it has the replicas of its auto_replication_factor. %s; setting the option to 0 keeps the present factor instead"
+                .formatted(
+                        group,
+                        state.featureLevel() < FeatureLevel.JOIN_ADDS_REPLICAS
+                                        && state.nextToMove() != null
+                                ? "Finish the upgrade first ('nodetool upgradestatus')"
+                                : "The factor rises once all nodes are up and have free disk space, unless automation is paused");
+    }
+
+    /// Refuses a replication that gives no node a replica of tables that have some.
+    static void requireReplicas(
+            Collection<ClusterNode> nodes, ReplicationParams served, ReplicationGroup wanted) {
+        if (!wanted.isEmpty()
+                && hasReplicas(nodes, served)
+                && !hasReplicas(nodes, wanted.replication())) {
+            throw new InvalidTransformationException(
+                    "The replication %s would leave no replica of %s. Give a data centre that has nodes a factor of at least 1. To delete the rows, use DROP or TRUNCATE"
+                            .formatted(
+                                    wanted.replication().options(),
+                                    LastCopies.describe(List.of(wanted))));
+        }
+    }
+
+    private static boolean hasReplicas(
+            Collection<ClusterNode> nodes, ReplicationParams replication) {
+        return nodes.stream()
+                .anyMatch(node -> replication.factorOf(node.location().dataCenter()) > 0);
     }
 
     /// @param action completes "Cannot …"

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// The part of a [ClusterEdit] that begins, advances and ends [Relocation]s. Used once, by one thread.
@@ -29,6 +30,24 @@ final class ReplicationEdit {
 
     void placeRows() {
         rows = DataPlacement.ON_RING;
+    }
+
+    /// Changes factors in a way that changes no natural replica, and so begins no relocation. One in progress continues between the new factors.
+    Schema resize(Schema schema, UnaryOperator<ReplicationParams> resized) {
+        Schema next = schema;
+        for (ReplicationGroup group : schema.groups()) {
+            ReplicationParams factors = resized.apply(group.replication());
+            if (!factors.equals(group.replication())) {
+                next = next.apply(group.alter(factors));
+            }
+            Relocation underWay = rows.relocations().get(group.id());
+            if (underWay != null && !resized.apply(underWay.before()).equals(underWay.before())) {
+                set(
+                        group.id(),
+                        new Relocation(resized.apply(underWay.before()), underWay.hasMoved()));
+            }
+        }
+        return next;
     }
 
     /// Follows a schema change of one keyspace.
@@ -109,6 +128,9 @@ final class ReplicationEdit {
         boolean isAway = !before.hasSamePlacement(is.replication());
         if (isAway) {
             topology.requireSource(was);
+            if (edit.featureLevel() >= FeatureLevel.JOIN_ADDS_REPLICAS) {
+                ReplicationChecks.requireReplicas(edit.nodes().values(), before, is);
+            }
         }
         boolean isOnRing = rows.areOnRing() && edit.nodes().size() > 1 && !is.isSystem();
         // Entries of lower levels were accepted without the check, and must replay the same way.

@@ -333,6 +333,12 @@ final class TopologyEdit {
         }
     }
 
+    /// Whether a node bootstraps, and has served no reads.
+    boolean isUnusedJoiner(ClusterNode node) {
+        return OperationKind.of(before, node) == OperationKind.BOOTSTRAP
+                && !before.servesReads(node);
+    }
+
     /// Removing a replacement aborts it: the dead node owns its tokens again.
     void onRemove(ClusterNode node) {
         if (before.operations().replacementOf(node.hostId()) != null) {

@@ -28,6 +28,7 @@
 /// | `RingTransitions`, `OperationChecks` | what each operation does to the ring, and when it may start |
 /// | `ReplicationChecks` | which operations wait for a replication change, or are refused |
 /// | `AutomaticReplication` | the replication factors of keyspaces that follow the number of nodes |
+/// | `LastCopies` | the tables that would lose rows without some nodes; guards every operation that gives up a dead node |
 /// | `MemberPlacement` | which nodes should be the metadata members |
 /// | `FeatureLevel`, `Release` | the features that the cluster may use, and those that each node supports |
 /// | `ClusterCodec` | serialises entries and states; `RoleCodec` does so for their roles |

@@ -1,9 +1,10 @@
 package io.helenus.engine.schema;
 
 import io.helenus.engine.error.CqlException;
+import io.helenus.gossip.ring.Member;
 import io.helenus.gossip.ring.ReplicationStrategy;
-import io.helenus.gossip.ring.Ring;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -136,11 +137,11 @@ public record ReplicationParams(
         return strategy == Strategy.SIMPLE || datacenter == null ? factor : factorIn(datacenter);
     }
 
-    /// The same without more replicas than a ring has nodes for.
-    public ReplicationParams limitedTo(Ring ring) {
+    /// The same without more replicas than there are nodes for.
+    public ReplicationParams limitedTo(List<Member> nodes) {
         return resized((datacenter, copies) ->
                 (int)
-                        ring.members().stream()
+                        nodes.stream()
                                 .filter(node ->
                                         datacenter == null
                                                 || node.location().dataCenter().equals(datacenter))

@@ -70,6 +70,8 @@ public final class Setting<T> {
             of("replace_address", ValueKind.optionalTexts(), Optional.empty());
     public static final Setting<Optional<String>> REPLACE_ADDRESS_FIRST_BOOT =
             of("replace_address_first_boot", ValueKind.optionalTexts(), Optional.empty());
+    public static final Setting<Boolean> REPLACE_ACCEPT_DATA_LOSS =
+            of("replace_accept_data_loss", booleans(), false);
     public static final Setting<Duration> METADATA_MEMBER_REPLACE_AFTER =
             of(
                     "metadata_member_replace_after",

@@ -88,6 +88,7 @@ public final class SettingScope {
                     "endpoint_snitch",
                     "initial_token",
                     "replace_address_first_boot",
+                    "replace_accept_data_loss",
                     "seeds",
                     "first_seed_starts_alone",
                     "may_found_cluster",

@@ -170,7 +170,7 @@ final class ClusterEntry {
                 service.state().node(hostId) == null && joinMarker.isSet()
                         ? new JoinPreparation(service, member.joining(), gossip)
                                 .run(
-                                        options.cluster().membership().replaceAddress(),
+                                        options.cluster().membership(),
                                         Objects.requireNonNull(joinPolicy))
                         : null;
         ClusterState present =
@@ -192,7 +192,8 @@ final class ClusterEntry {
         if (dead == null) {
             membership.enter();
         } else {
-            membership.replace(member.joining(), dead);
+            membership.replace(
+                    member.joining(), dead, options.cluster().membership().acceptsDataLoss());
         }
     }
 

@@ -146,6 +146,7 @@ public final class SimulatedCluster {
                         dead.datacenter,
                         dead.rack);
         added.settings.put("replace_address", dead.address());
+        added.settings.put("replace_accept_data_loss", "true");
         return added;
     }
 

@@ -1,5 +1,6 @@
 package io.helenus.tools.command.nodetool;
 
+import io.helenus.engine.server.admin.routes.TopologyRoutes;
 import io.helenus.engine.util.json.Json;
 import io.helenus.tools.lib.admin.AdminClient;
 import io.helenus.tools.lib.admin.AdminFailure;
@@ -10,6 +11,7 @@ import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -105,8 +107,17 @@ final class FailoverCommands {
             name = "failover",
             description = "Declare a data centre lost, and go on without it. Can be repeated.")
     static final class Failover extends Planned {
+        @Mixin private DataLossOption loss = new DataLossOption();
+
         Failover() {
             super("/v1/failover");
+        }
+
+        @Override
+        Map<String, String> parameters() {
+            return loss.isGiven()
+                    ? Map.of("datacenter", datacenter, TopologyRoutes.ACCEPT_DATA_LOSS, "true")
+                    : super.parameters();
         }
 
         @Override

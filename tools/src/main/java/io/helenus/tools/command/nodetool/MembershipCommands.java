@@ -7,6 +7,7 @@ import java.io.PrintWriter;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -62,6 +63,8 @@ final class MembershipCommands {
                 description = "After `abort`: the node whose removal is aborted.")
         private @Nullable String aborted;
 
+        @Mixin private DataLossOption loss = new DataLossOption();
+
         @Override
         Json.Members send(AdminClient node) throws AdminFailure {
             if (aborted != null && !argument.equals("abort")) {
@@ -69,9 +72,12 @@ final class MembershipCommands {
             }
             return switch (argument) {
                 case "status" -> node.get("/v1/operations");
-                case "force" -> node.post("/v1/removenode/force", Json.object());
+                case "force" -> node.post("/v1/removenode/force", loss.addTo(Json.object()));
                 case "abort" -> TopologyCommands.abort(node, "removal", aborted);
-                default -> node.post("/v1/removenode", Json.object().put("host_id", argument));
+                default ->
+                        node.post(
+                                "/v1/removenode",
+                                loss.addTo(Json.object().put("host_id", argument)));
             };
         }
 

@@ -7,6 +7,7 @@ import java.io.PrintWriter;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -19,12 +20,7 @@ final class TopologyCommands {
 
     static void addTo(CommandList commands) {
         commands.add(Move.class);
-        commands.post(
-                        "assassinate",
-                        "/v1/assassinate",
-                        "Remove a dead node without re-replicating its data. A last resort if removenode cannot finish.")
-                .required("node", "ADDRESS", String.class, "The node's IP address or host id.")
-                .printsLine("Removed node %s. " + REPAIR_ADVICE, "removed");
+        commands.add(Assassinate.class);
         commands.add(PauseHandover.class);
         commands.add(ResumeHandover.class);
         commands.add(AbortBootstrap.class);
@@ -34,18 +30,7 @@ final class TopologyCommands {
         commands.add(AbortBalance.class);
         commands.add(FailoverCommands.Failover.class);
         commands.add(FailoverCommands.Failback.class);
-        commands.post(
-                        "recovermetadata",
-                        "/v1/metadata/recover",
-                        "Choose new metadata members after a majority of them is lost for good. Without"
-                                + " arguments, it only reports which nodes are down.")
-                .optional(
-                        "lost",
-                        "LOST_NODE",
-                        List.class,
-                        "The host id or IP address of every node that is down. These nodes can never"
-                                + " rejoin with their data.")
-                .prints(TopologyCommands::printRecovery);
+        commands.add(RecoverMetadata.class);
     }
 
     /// Prints the operations in progress and the lost nodes of a status response, if there are any.
@@ -211,9 +196,53 @@ final class TopologyCommands {
         }
     }
 
-    private static void printRecovery(Json.Members response, PrintWriter out) {
-        out.println("Recovered the metadata log at epoch " + response.whole("epoch"));
-        out.println("Metadata members: " + String.join(", ", response.texts("members")));
-        printLost(response, out);
+    @Command(
+            name = "assassinate",
+            description =
+                    "Remove a dead node without re-replicating its data. A last resort if removenode cannot finish.")
+    static final class Assassinate extends NodeAction {
+        @Parameters(paramLabel = "ADDRESS", description = "The node's IP address or host id.")
+        private String dead = "";
+
+        @Mixin private DataLossOption loss = new DataLossOption();
+
+        @Override
+        Json.Members send(AdminClient node) throws AdminFailure {
+            return node.post("/v1/assassinate", loss.addTo(Json.object().put("node", dead)));
+        }
+
+        @Override
+        void print(Json.Members response, PrintWriter out) {
+            out.println("Removed node %s. %s".formatted(response.text("removed"), REPAIR_ADVICE));
+        }
+    }
+
+    @Command(
+            name = "recovermetadata",
+            description =
+                    "Choose new metadata members after a majority of them is lost for good. Without"
+                            + " arguments, it only reports which nodes are down.")
+    static final class RecoverMetadata extends NodeAction {
+        @Parameters(
+                paramLabel = "LOST_NODE",
+                description =
+                        "The host id or IP address of every node that is down. These nodes can never"
+                                + " rejoin with their data.")
+        private List<String> lost = List.of();
+
+        @Mixin private DataLossOption loss = new DataLossOption();
+
+        @Override
+        Json.Members send(AdminClient node) throws AdminFailure {
+            return node.post(
+                    "/v1/metadata/recover", loss.addTo(Json.object().putTexts("lost", lost)));
+        }
+
+        @Override
+        void print(Json.Members response, PrintWriter out) {
+            out.println("Recovered the metadata log at epoch " + response.whole("epoch"));
+            out.println("Metadata members: " + String.join(", ", response.texts("members")));
+            printLost(response, out);
+        }
     }
 }

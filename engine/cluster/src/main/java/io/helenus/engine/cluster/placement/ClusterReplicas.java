@@ -25,6 +25,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The replica placement of all tables, updated as the cluster metadata and gossip change. Any thread.
@@ -49,6 +50,7 @@ public final class ClusterReplicas {
     private Ring ring = Ring.EMPTY;
     private List<RingChange> changes = List.of();
     private RingLayout regions = RingLayout.EMPTY;
+    private GrowingRing growth = GrowingRing.withoutJoiners(RingLayout.EMPTY);
     private Map<String, String> outages = Map.of(); // by base table id; never iterated
     private volatile Map<String, Replication> replications = Map.of();
     private Set<UUID> beingRemoved = Set.of(); // never iterated
@@ -133,7 +135,13 @@ public final class ClusterReplicas {
             }
         }
         schema = now;
-        changed(state.ring(), state.ringChanges(), state.layout(), dead, byGroup);
+        changed(
+                state.ring(),
+                state.ringChanges(),
+                state.layout(),
+                GrowingRing.of(state),
+                dead,
+                byGroup);
     }
 
     /// Whether a data centre must store nothing of a table, view or change log: the table has a replication of its own, which
@@ -160,22 +168,26 @@ public final class ClusterReplicas {
             List<RingChange> underWay,
             Set<UUID> dead,
             Map<String, Replication> byGroup) {
-        changed(present, underWay, RingLayout.of(present, underWay), dead, byGroup);
+        RingLayout whole = RingLayout.of(present, underWay);
+        changed(present, underWay, whole, GrowingRing.withoutJoiners(whole), dead, byGroup);
     }
 
     private synchronized void changed(
             Ring present,
             List<RingChange> underWay,
             RingLayout byToken,
+            GrowingRing growing,
             Set<UUID> dead,
             Map<String, Replication> byGroup) {
         boolean isSameRing =
                 present.equals(ring)
                         && underWay.equals(changes)
                         && byToken.equals(regions)
+                        && growing.equals(growth)
                         && dead.equals(beingRemoved);
         beingRemoved = dead;
         regions = byToken;
+        growth = growing;
         if (!isSameRing) {
             moved(present, underWay);
         } else if (byGroup.equals(replications)) {
@@ -251,26 +263,9 @@ public final class ClusterReplicas {
         return known;
     }
 
-    /// An automatic factor is lowered only after a node has left. Quorums anticipate that, or the last of two nodes would have
-    /// none meanwhile. Without one replica they still overlap the old quorums, but not without several.
-    private ReplicationParams counted(ReplicationParams reads) {
-        // A node that has taken over some of its ranges is a replica of those.
-        Ring largest =
-                regions.regions().stream()
-                        .map(RingLayout.Region::ring)
-                        .max(Comparator.comparingInt(each -> each.members().size()))
-                        .orElseThrow();
-        ReplicationParams existing = reads.isAutomatic() ? reads.limitedTo(largest) : reads;
-        boolean lacksOne =
-                existing.totalFactor() == reads.totalFactor() - 1
-                        && existing.totalFactor() > 0
-                        && !existing.factorByDatacenter().containsValue(0);
-        return lacksOne ? existing : reads;
-    }
-
     private ReplicaLayout place(Replication replication) {
         ReplicationParams reads = replication.reads();
-        ReplicaCounts counts = new ReplicaCounts(counted(reads), location.dataCenter());
+        ReplicaCounts counts = new ReplicaCounts(growth.counted(reads), location.dataCenter());
         if (reads.strategy() == ReplicationParams.Strategy.LOCAL || isAlone()) {
             return ReplicaLayout.alone(counts);
         }
@@ -306,11 +301,18 @@ public final class ClusterReplicas {
                                     _ -> new ReplicaSet(natural, List.of(), next, outgoing))
                             : new ReplicaSet(natural, pending, next, outgoing);
         }
-        return ReplicaLayout.spread(
-                counts,
-                others == null ? null : new ReplicaCounts(others, location.dataCenter()),
-                placement,
-                sets);
+        return ReplicaLayout.spread(counts, otherCounts(replication), placement, sets);
+    }
+
+    /// The counts by which other nodes may read during a replication change, or a bootstrap that adds replicas.
+    private List<ReplicaCounts> otherCounts(Replication replication) {
+        ReplicationParams others = replication.others();
+        return Stream.of(
+                        others == null ? null : growth.counted(others),
+                        growth.countedAcrossSwitch(replication.reads()))
+                .filter(Objects::nonNull)
+                .map(factors -> new ReplicaCounts(factors, location.dataCenter()))
+                .toList();
     }
 
     /// A former replica stays pending so that reads by the old ring find new writes. If no node has taken its place, all
@@ -328,7 +330,7 @@ public final class ClusterReplicas {
     }
 
     /// Adds the replicas that leave the ring, unless no other would remain. After a forced decommission a range has no new
-    /// replica, whose acknowledgement a write would otherwise wait for.
+    /// replica, whose acknowledgement a write would otherwise wait for. A joiner counts until all nodes read from it, for the same reason.
     private List<ReplicaNode> withLeaving(
             long token,
             List<ReplicaNode> outgoing,
@@ -340,7 +342,8 @@ public final class ClusterReplicas {
         }
         Set<ReplicaNode> more = new LinkedHashSet<>(outgoing);
         for (ReplicaNode node : natural) {
-            if (here.contains(new RingChange.Leave(node.member().hostId()))) {
+            if (here.contains(new RingChange.Leave(node.member().hostId()))
+                    || growth.arrived().contains(node.member())) {
                 more.add(node);
             }
         }

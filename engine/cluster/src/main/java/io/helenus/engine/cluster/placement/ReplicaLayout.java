@@ -4,7 +4,9 @@ import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.gossip.ring.Placement;
 import io.helenus.gossip.ring.ReplicationStrategy;
 import io.helenus.gossip.ring.Ring;
+import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -18,14 +20,14 @@ public final class ReplicaLayout {
     final ReplicaCounts counts;
     final Placement placement; // of no meaning if this node is alone
     final ReplicaSet[] sets; // by range of the placement
-    private final @Nullable ReplicaCounts others;
+    private final List<ReplicaCounts> others;
     private final int readable; // levels that a node that is alone can be read at, a bit each
     private final int writable;
 
     private ReplicaLayout(
             boolean isAlone,
             ReplicaCounts counts,
-            @Nullable ReplicaCounts others,
+            List<ReplicaCounts> others,
             Placement placement,
             ReplicaSet[] sets,
             int readable,
@@ -56,14 +58,14 @@ public final class ReplicaLayout {
         // Who has asked a moment ago whether it is so, and was told that it is not, finds nobody
         // up.
         ReplicaSet[] nobody = {ReplicaSet.NONE};
-        return new ReplicaLayout(true, counts, null, NOWHERE, nobody, reads, writes);
+        return new ReplicaLayout(true, counts, List.of(), NOWHERE, nobody, reads, writes);
     }
 
-    /// @param others of the replication that rows come from or go to; null if they stay
+    /// @param others by which other nodes may read, before or after the number of replicas changes
     /// @param sets by range of the placement
     static ReplicaLayout spread(
             ReplicaCounts counts,
-            @Nullable ReplicaCounts others,
+            List<ReplicaCounts> others,
             Placement placement,
             ReplicaSet[] sets) {
         return new ReplicaLayout(false, counts, others, placement, sets, 0, 0);
@@ -81,9 +83,9 @@ public final class ReplicaLayout {
         return spread(counts.limitedTo(existing), others, placement, sets);
     }
 
-    /// Whether the keyspace is moving from one replication to another.
+    /// Whether the keyspace is moving from one replication to another, or gains replicas by a bootstrap.
     boolean isRelocating() {
-        return others != null;
+        return !others.isEmpty();
     }
 
     /// Whether a node that is alone can be read at a level; another one may turn out to be unable later.
@@ -95,21 +97,29 @@ public final class ReplicaLayout {
         return !isAlone || (writable >>> level.code() & 1) != 0;
     }
 
-    /// The acknowledgements that a write needs: those of its level, plus one per pending replica. During a replication change,
-    /// quorums of both replications must find the write, because other nodes may read with either.
+    /// The acknowledgements that a write needs: those of its level, plus one per pending replica. While the number of
+    /// replicas changes, the old and the new quorums must find the write, because other nodes may read with either.
     int requiredForWrite(ReplicaSet replicas, ConsistencyLevel level) {
         int required = counts.required(level);
-        ReplicaCounts moving = others;
-        if (moving == null
-                || !isQuorum(level)
-                || level.isLocal() && isLocalQuorumUnchanged(moving)) {
+        OptionalInt other =
+                isRelocating() && isQuorum(level)
+                        ? smallestOtherQuorum(level)
+                        : OptionalInt.empty();
+        if (other.isEmpty()) {
             return required + replicas.pending(level);
         }
-        int smaller = Math.min(required, moving.required(level));
+        int smaller = Math.min(required, other.getAsInt());
         // Pending replicas never suffice: their data is discarded if the change is
         // superseded or the ring changes first.
         int atLeast = Math.max(required, replicas.pending(level) + 1);
         return Math.max(atLeast, replicas.writes(level) - smaller + 1);
+    }
+
+    private OptionalInt smallestOtherQuorum(ConsistencyLevel level) {
+        return others.stream()
+                .filter(moving -> !(level.isLocal() && isLocalQuorumUnchanged(moving)))
+                .mapToInt(moving -> moving.required(level))
+                .min();
     }
 
     /// No node reads a local quorum by a replication that has no replica here.
@@ -130,18 +140,20 @@ public final class ReplicaLayout {
             return null;
         }
         Map<String, Integer> quorums = new TreeMap<>();
-        ReplicaCounts moving = others;
-        if (moving == null) {
+        if (!isRelocating()) {
             for (String name : counts.byDatacenter().keySet()) {
                 quorums.put(name, counts.quorumIn(name) + replicas.pendingIn(name));
             }
             return quorums;
         }
         TreeSet<String> names = new TreeSet<>(counts.byDatacenter().keySet());
-        names.addAll(moving.byDatacenter().keySet());
+        others.forEach(moving -> names.addAll(moving.byDatacenter().keySet()));
         for (String name : names) {
             int quorum = counts.quorumIn(name);
-            int smaller = Math.min(quorum, moving.quorumIn(name));
+            int smaller =
+                    others.stream()
+                            .mapToInt(moving -> moving.quorumIn(name))
+                            .reduce(quorum, Math::min);
             quorums.put(name, Math.max(quorum, replicas.writesIn(name) - smaller + 1));
         }
         return quorums;

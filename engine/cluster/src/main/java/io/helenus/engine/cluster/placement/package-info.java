@@ -14,6 +14,7 @@
 /// | `SlowReplicas` | detects the nodes that are up but slow, and says which replicas to avoid |
 /// | `ReplicaLatency`, `LatencyWindow`, `LatencySample`, `RequestKind` | its measurements of one node |
 /// | `ReplicaCounts` | the number of replicas that each consistency level requires |
+/// | `GrowingRing` | the replicas that an automatic factor has while nodes join or leave, which quorums count |
 /// | `ReplicatedTable` | a table with its placement; statements are bound to it |
 /// | `OwnedRanges` | the ranges that a node owns or is about to own |
 /// | `ClusterEpochs` | the metadata epoch that this node has reached |

@@ -7,6 +7,7 @@ import io.helenus.engine.cluster.ClusterTransformation;
 import io.helenus.engine.cluster.ClusterTransformation.FailOver;
 import io.helenus.engine.cluster.ClusterTransformation.WithdrawReplicas;
 import io.helenus.engine.cluster.InvalidTransformationException;
+import io.helenus.engine.cluster.LastCopies;
 import io.helenus.engine.cluster.MemberPlacement;
 import io.helenus.engine.cluster.OperationKind;
 import io.helenus.engine.cluster.agreement.Outcome;
@@ -40,17 +41,21 @@ public final class FailoverDriver {
     private final Steps steps;
     private final QuorumRecovery recovery;
     private final String datacenter;
+    private final boolean acceptsDataLoss;
 
+    /// @param acceptsDataLoss whether the data centre may have the last copies of rows that the other nodes would then serve as absent
     /// @param progress receives the step that begins
     public FailoverDriver(
             MetadataService cluster,
             Membership membership,
             Timer timer,
             String datacenter,
+            boolean acceptsDataLoss,
             Consumer<String> progress) {
         this.cluster = cluster;
         this.membership = membership;
         this.datacenter = datacenter;
+        this.acceptsDataLoss = acceptsDataLoss;
         steps = new Steps(cluster, timer, progress);
         recovery = new QuorumRecovery(cluster, true);
     }
@@ -75,6 +80,13 @@ public final class FailoverDriver {
 
     private Json.Members describe() {
         SiteLoss loss = check(cluster.state());
+        if (loss.isUndeclared() && !acceptsDataLoss) {
+            // A table that only this data centre stores is unavailable instead, and waits for the
+            // failback.
+            LastCopies.on(loss.state(), hostIds(loss.state()))
+                    .except(group -> loss.state().isOnlyIn(group, datacenter))
+                    .requireNone(LastCopies.BY_OPTION);
+        }
         return Json.object()
                 .putTexts("losses", FailoverPlans.losses(loss))
                 .putTexts("unavailable", loss.tablesOnlyThere())
@@ -177,7 +189,7 @@ public final class FailoverDriver {
                         .filter(node ->
                                 OperationKind.of(state, node) != null
                                         && state.operations().replacementOf(node.hostId()) == null)
-                        .map(node -> membership.remove(node.hostId(), state.epoch()))
+                        .map(node -> membership.remove(node.hostId(), state.epoch(), true))
                         .toList();
         for (CompletionStage<Outcome> removal : removals) {
             Steps.requireDone(TopologyChangeDriver.await(removal));
@@ -193,7 +205,8 @@ public final class FailoverDriver {
                                 state.readBy(group).strategy()
                                         == ReplicationParams.Strategy.SIMPLE);
         if (hasSuccessors) {
-            Steps.requireDone(TopologyChangeDriver.await(membership.remove(hostId, state.epoch())));
+            Steps.requireDone(
+                    TopologyChangeDriver.await(membership.remove(hostId, state.epoch(), true)));
         } else {
             steps.commit(ClusterPlans.assassinate(hostId));
         }

@@ -2,6 +2,7 @@ package io.helenus.engine.maintenance.failover;
 
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.LastCopies;
 import io.helenus.engine.cluster.OperationChecks;
 import io.helenus.engine.cluster.TopologyOperations.Failover;
 import io.helenus.engine.schema.ReplicationGroup;
@@ -62,13 +63,14 @@ public record SiteLoss(ClusterState state, String datacenter) {
         List<String> lines = new ArrayList<>();
         for (String datacenter : datacenters) {
             List<String> tables =
-                    tableNames(
+                    LastCopies.tableNames(
                             new SiteLoss(state, datacenter)
                                     .groupsOnlyThere().stream()
                                             .filter(group ->
                                                     down.contains(datacenter)
                                                             || state.awaitedDatacenter(group)
-                                                                    != null));
+                                                                    != null)
+                                            .toList());
             if (!tables.isEmpty()) {
                 lines.add(
                         "Tables that only data centre %s stores, and that are unavailable until it is back: %s"
@@ -86,15 +88,7 @@ public record SiteLoss(ClusterState state, String datacenter) {
 
     /// The names of the tables that no other data centre stores.
     List<String> tablesOnlyThere() {
-        return tableNames(groupsOnlyThere().stream());
-    }
-
-    private static List<String> tableNames(Stream<ReplicationGroup> groups) {
-        return groups.flatMap(group -> group.tables().stream())
-                .filter(table -> !table.isView())
-                .map(TableSchema::toString)
-                .sorted()
-                .toList();
+        return LastCopies.tableNames(groupsOnlyThere());
     }
 
     private List<String> effects(int datacenters) {

@@ -6,6 +6,7 @@ import io.helenus.engine.cluster.ClusterPlans;
 import io.helenus.engine.cluster.ClusterPlans.Joining;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.InvalidTransformationException;
+import io.helenus.engine.cluster.LastCopies;
 import io.helenus.engine.cluster.OperationChecks;
 import io.helenus.engine.cluster.OperationKind;
 import io.helenus.engine.cluster.PlaceholderAddress;
@@ -19,25 +20,23 @@ import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.maintenance.availability.PeerViews;
 import io.helenus.engine.maintenance.availability.QuorumCheck;
 import io.helenus.engine.maintenance.topology.JoinPreparation;
-import io.helenus.engine.schema.ReplicationGroup;
-import io.helenus.engine.schema.ReplicationParams;
+import io.helenus.engine.maintenance.topology.MembershipOptions;
 import io.helenus.engine.util.background.BackgroundTasks;
 import io.helenus.engine.util.background.Backoff;
 import io.helenus.engine.util.background.Next;
 import io.helenus.gossip.ring.Member;
-import io.helenus.gossip.ring.Placement;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -171,22 +170,11 @@ public final class AutoReplacement {
         if (isUnfinishedJoiner(state, wiped) && !state.automation().isPaused()) {
             return abortAfterDelay(wiped, OperationKind.BOOTSTRAP, delay);
         }
-        for (ReplicationGroup group : state.placedGroups()) {
-            ReplicationParams replication = state.readBy(group);
-            if (replication.totalFactor() == 1 && isReplica(state, replication, wiped)) {
-                return waitBecause(
-                        "%s had the only replica of a part of %s. Attach its volume, or give up those rows with replace_address=%s"
-                                .formatted(wiped, group, wiped.hostId()));
-            }
+        LastCopies last = LastCopies.on(state, Set.of(wiped.hostId()));
+        if (!last.isEmpty()) {
+            return waitBecause(last.refusal(MembershipOptions.acceptanceOfLoss(wiped.hostId())));
         }
         return replaceAfterDelay(state, self, wiped, QuorumCheck.ONE_AT_A_TIME, delay);
-    }
-
-    private static boolean isReplica(
-            ClusterState state, ReplicationParams replication, ClusterNode node) {
-        Placement placement = state.readPlacement(replication);
-        return IntStream.range(0, placement.rangeCount())
-                .anyMatch(i -> placement.naturalOfRange(i).members().contains(node.member()));
     }
 
     private Next replaceAfterDelay(

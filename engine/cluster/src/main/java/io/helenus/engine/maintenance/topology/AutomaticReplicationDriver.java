@@ -6,7 +6,6 @@ import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.NodeState;
 import io.helenus.engine.cluster.agreement.Outcome;
 import io.helenus.engine.cluster.health.Capability;
-import io.helenus.engine.cluster.health.Impairment;
 import io.helenus.engine.cluster.health.ReplicaHealth;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.util.background.BackgroundTask;
@@ -18,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Proposes the changes of [AutomaticReplication] on the first live node. [ReplicationChangeDriver] then streams the data.
 public final class AutomaticReplicationDriver {
-    /// Also lets a node that is waiting to join go first, which saves a replication change.
+
     private static final long CHECK_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private final ClusterMetadata cluster;
@@ -32,9 +31,7 @@ public final class AutomaticReplicationDriver {
         planner =
                 state ->
                         AutomaticReplication.next(
-                                state,
-                                node -> !health.has(node, Impairment.DOWN),
-                                node -> health.can(node, Capability.TAKE_RANGES));
+                                state, node -> health.can(node, Capability.TAKE_RANGES));
         task =
                 tasks.define(
                                 "auto_replication",

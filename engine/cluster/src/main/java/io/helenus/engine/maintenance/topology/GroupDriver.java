@@ -3,6 +3,7 @@ package io.helenus.engine.maintenance.topology;
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterPlans;
 import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.LastCopies;
 import io.helenus.engine.cluster.NodeState;
 import io.helenus.engine.cluster.OperationKind;
 import io.helenus.engine.cluster.agreement.Outcome;
@@ -15,6 +16,7 @@ import io.helenus.engine.util.background.Next;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -130,7 +132,7 @@ public final class GroupDriver {
                     Duration.ofNanos(downChecks.merge(node.hostId(), 1L, Long::sum) * CHECK_NANOS);
             if (node.state() == NodeState.JOINING
                     && group.contains(node)
-                    && !(state.servesReads(node) && state.groupWithOneReplica() != null)
+                    && LastCopies.on(state, Set.of(node.hostId())).isEmpty()
                     && down.compareTo(joinerTimeout) > 0
                     && isLeader()) {
                 LOG.warn(

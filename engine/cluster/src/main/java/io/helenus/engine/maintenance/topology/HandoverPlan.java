@@ -3,8 +3,10 @@ package io.helenus.engine.maintenance.topology;
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.Handover;
+import io.helenus.engine.cluster.LastCopies;
 import io.helenus.engine.cluster.OperationKind;
 import io.helenus.engine.schema.ReplicationGroup;
+import io.helenus.engine.schema.ReplicationParams;
 import io.helenus.gossip.ring.Member;
 import io.helenus.gossip.ring.Placement;
 import io.helenus.gossip.ring.RangeSet;
@@ -61,7 +63,16 @@ public final class HandoverPlan {
         // Taking the removal back would replace the node's only copy with an empty range.
         needsSingleStep |=
                 OperationKind.of(state, subject) == OperationKind.REMOVAL
-                        && state.groupWithOneReplica() != null;
+                        && !LastCopies.on(state, Set.of(subject.hostId())).isEmpty();
+        // The quorums of an automatic factor grow with its replicas, and for all ranges at once.
+        needsSingleStep |=
+                state.placedGroups().stream()
+                        .map(state::readBy)
+                        .filter(ReplicationParams::isAutomatic)
+                        .distinct()
+                        .anyMatch(each ->
+                                !each.limitedTo(state.ring().members())
+                                        .equals(each.limitedTo(after.members())));
     }
 
     private void add(TokenRange range, List<Placement> from, List<Placement> to) {

@@ -6,6 +6,7 @@ import io.helenus.engine.cluster.ClusterPlans;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.ClusterTransformation;
 import io.helenus.engine.cluster.InvalidTransformationException;
+import io.helenus.engine.cluster.LastCopies;
 import io.helenus.engine.cluster.NodeLookup;
 import io.helenus.engine.cluster.OperationChecks;
 import io.helenus.engine.cluster.OperationKind;
@@ -20,6 +21,7 @@ import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -74,12 +76,12 @@ public final class JoinPreparation {
         this.gossip = gossip;
     }
 
-    /// @param replaceAddress names the node to replace; null if the policy decides
+    /// @param policy decides unless the options name a node to replace
     /// @return the host id of the node to replace; null for an ordinary bootstrap
     /// @throws IOException if that node cannot be replaced
-    public @Nullable UUID run(@Nullable String replaceAddress, Policy policy) throws IOException {
+    public @Nullable UUID run(MembershipOptions options, Policy policy) throws IOException {
         abortPredecessor();
-        String name = replaceAddress;
+        String name = options.replaceAddress();
         if (name == null) {
             UUID vacant = policy.awaitVacancy(self);
             if (vacant == null) {
@@ -90,7 +92,7 @@ public final class JoinPreparation {
             }
             name = vacant.toString();
         }
-        ClusterNode dead = claim(name);
+        ClusterNode dead = claim(name, options.acceptsDataLoss());
         displaceNamedHolder();
         // Writes wait for this node once it is registered, so coordinators must see it up by then.
         for (int i = 0; i < HEARD_ROUNDS; i++) {
@@ -212,13 +214,17 @@ public final class JoinPreparation {
     ///
     /// @param name an address, a host name or a host id
     /// @throws IOException if there is no such node, or this node cannot replace it
-    private ClusterNode claim(String name) throws IOException {
+    private ClusterNode claim(String name, boolean acceptsDataLoss) throws IOException {
         String failure = "Cannot replace node %s (replace_address)".formatted(name);
         ClusterNode dead;
         try {
             ClusterState state = cluster.state();
             dead = find(state, NodeLookup.isLiteral(name) ? name : resolve(name));
             OperationChecks.requireReplaceable(state, dead, self.location());
+            if (!acceptsDataLoss) {
+                LastCopies.on(state, Set.of(dead.hostId()))
+                        .requireNone(MembershipOptions.acceptanceOfLoss(dead.hostId()));
+            }
         } catch (IllegalArgumentException | InvalidTransformationException e) {
             throw new IOException(failure + ": " + e.getMessage(), e);
         }

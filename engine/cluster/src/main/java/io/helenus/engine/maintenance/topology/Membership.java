@@ -6,6 +6,7 @@ import io.helenus.engine.cluster.ClusterPlans;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.GroupChange;
 import io.helenus.engine.cluster.InvalidTransformationException;
+import io.helenus.engine.cluster.LastCopies;
 import io.helenus.engine.cluster.MemberPlacement;
 import io.helenus.engine.cluster.MembershipChange;
 import io.helenus.engine.cluster.MoveChange;
@@ -149,8 +150,12 @@ public final class Membership {
     }
 
     /// Like [#enter()], with the tokens of a dead node.
-    public void replace(ClusterPlans.Joining self, UUID dead) throws IOException {
-        enter(MembershipChange.replace(self, dead));
+    public void replace(ClusterPlans.Joining self, UUID dead, boolean acceptsDataLoss)
+            throws IOException {
+        enter(
+                MembershipChange.replace(self, dead)
+                        .keepingLastCopies(
+                                acceptsDataLoss ? null : MembershipOptions.acceptanceOfLoss(dead)));
     }
 
     private void enter(MembershipChange change) throws IOException {
@@ -290,12 +295,17 @@ public final class Membership {
     }
 
     /// Removes another node that is permanently down. Completes like [#leave].
-    public CompletionStage<Outcome> remove(UUID hostId, long epoch) {
+    ///
+    /// @param acceptsDataLoss whether the node may have the last copy of some rows; a removal that has begun is not checked
+    public CompletionStage<Outcome> remove(UUID hostId, long epoch, boolean acceptsDataLoss) {
         return drive(
                 hostId,
                 "removal",
                 () -> {
-                    MembershipChange change = MembershipChange.remove(hostId, cluster.hostId());
+                    MembershipChange change =
+                            MembershipChange.remove(hostId, cluster.hostId())
+                                    .keepingLastCopies(
+                                            acceptsDataLoss ? null : LastCopies.BY_OPTION);
                     Outcome outcome =
                             steps.take(change.unlessAbortedAfter(epoch), new RingMover(), 0);
                     if (outcome instanceof Outcome.Unchanged) {

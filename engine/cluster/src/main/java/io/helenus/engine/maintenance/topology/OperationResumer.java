@@ -131,7 +131,7 @@ public final class OperationResumer {
         UUID hostId = node.hostId();
         if (state.operations().of(hostId) instanceof NodeOperation.Removal(UUID coordinator)) {
             return drivesRemoval(state, coordinator)
-                    ? membership.remove(hostId, state.epoch())
+                    ? membership.remove(hostId, state.epoch(), false)
                     : null;
         }
         if (!hostId.equals(cluster.hostId())) {

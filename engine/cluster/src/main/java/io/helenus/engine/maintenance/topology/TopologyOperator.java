@@ -7,6 +7,7 @@ import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.ClusterTransformation;
 import io.helenus.engine.cluster.Handover;
 import io.helenus.engine.cluster.InvalidTransformationException;
+import io.helenus.engine.cluster.LastCopies;
 import io.helenus.engine.cluster.MembershipChange;
 import io.helenus.engine.cluster.MoveChange;
 import io.helenus.engine.cluster.NodeState;
@@ -65,6 +66,7 @@ public final class TopologyOperator {
             OperationChecks.requireSingleToken(self);
             OperationChecks.requireNoOperation(state, "move a token");
             requireAllUp(state);
+            ReplicationChecks.requireRaisedFactors(state);
         }
         return membership.move(token, state.epoch());
     }
@@ -139,6 +141,7 @@ public final class TopologyOperator {
                                 "The ring has changed since it was measured: try again");
                     }
                     requireAllUp(state);
+                    ReplicationChecks.requireRaisedFactors(state);
                     return new ClusterTransformation.StartShift(tokens);
                 },
                 state ->
@@ -186,20 +189,37 @@ public final class TopologyOperator {
     }
 
     /// Removes a dead node at once, without streaming.
-    public CompletionStage<Outcome> assassinate(ClusterNode node) {
+    ///
+    /// @param acceptsDataLoss whether the node may have the last live replica of some rows. Their new replicas serve them at once, so a
+    ///     replica that is down does not count.
+    public CompletionStage<Outcome> assassinate(ClusterNode node, boolean acceptsDataLoss) {
         if (isUp.test(node)) {
             throw new InvalidTransformationException(
                     "Endpoint still alive: %s. Stop it first, or decommission it".formatted(node));
         }
-        LOG.warn("Assassinating node {}: its token ranges are not re-replicated", node);
-        return assassinate(node.hostId());
+        return proposeUntilDone(
+                        state -> {
+                            if (!acceptsDataLoss) {
+                                LastCopies.on(state, Set.of(node.hostId()), isUp)
+                                        .requireNone(LastCopies.BY_OPTION);
+                            }
+                            return ClusterPlans.assassinate(node.hostId()).plan(state);
+                        })
+                .thenApply(outcome -> {
+                    if (outcome instanceof Outcome.Unchanged) {
+                        LOG.warn(
+                                "Assassinated node {}: its token ranges are not re-replicated",
+                                node);
+                    }
+                    return outcome;
+                });
     }
 
-    private CompletionStage<Outcome> assassinate(UUID hostId) {
-        return cluster.propose(ClusterPlans.assassinate(hostId))
+    private CompletionStage<Outcome> proposeUntilDone(ClusterPlanner planner) {
+        return cluster.propose(planner)
                 .thenCompose(outcome ->
                         outcome instanceof Outcome.Committed
-                                ? assassinate(hostId)
+                                ? proposeUntilDone(planner)
                                 : CompletableFuture.completedStage(outcome));
     }
 

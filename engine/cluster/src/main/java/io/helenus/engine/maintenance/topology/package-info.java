@@ -46,6 +46,9 @@
 /// Only one node or group joins or leaves at a time, and neither begins during a replication change
 /// ([io.helenus.engine.cluster.ReplicationChecks]). A cluster without user tables skips steps 2 to 4.
 ///
+/// The registration also raises the [automatic factors][io.helenus.engine.cluster.AutomaticReplication] that have a replica on every
+/// node. The joiner is then a further replica of all their ranges, and no other node loses one.
+///
 /// # Steps
 ///
 /// A bootstrap, replacement, decommission or removal that will stream for 20 s or more repeats the phases above for up to about 32
@@ -67,7 +70,7 @@
 ///
 /// The duration is estimated at the configured rate, or 500 MiB/s, and then measured. A step takes ranges from the source with the
 /// highest disk usage and traffic first, and gives each receiver the same part of its work.
-/// A leaving node's ranges go straight to their final replicas. An operation that lowers the number of replicas takes one step,
+/// A leaving node's ranges go straight to their final replicas. An operation that lowers the number of replicas, or raises that of an automatic factor, takes one step,
 /// because quorums are counted for a keyspace and not for a range.
 ///
 /// A joining node starts its services and its client ports after its first switch, and drivers get its final tokens then. It

@@ -203,7 +203,7 @@ final class HandoverTest {
         driveUntil(world, state -> handedOver(state) > 0);
         assertThatThrownBy(() ->
                         ClusterPlans.abort(joiner, OperationKind.BOOTSTRAP).plan(world.state()))
-                .hasMessageContaining("has the only replica of a part of keyspace ks");
+                .hasMessageContaining("has the last available replica of some rows of table ks.t.");
     }
 
     @Test

@@ -95,8 +95,10 @@ public record ClusterOptions(
                 settings.components().requestTimeouts(),
                 new MembershipOptions(
                         settings.replaceAddress().orElse(null),
+                        settings.get(Setting.REPLACE_ACCEPT_DATA_LOSS),
                         settings.get(Setting.ALLOCATE_TOKENS_FOR_LOCAL_REPLICATION_FACTOR),
-                        settings.get(Setting.METADATA_MEMBER_REPLACE_AFTER)),
+                        settings.get(Setting.METADATA_MEMBER_REPLACE_AFTER),
+                        false),
                 new RepairSettings(
                         settings.get(Setting.AUTO_REPAIR_ENABLED),
                         settings.get(Setting.AUTO_REPAIR_THROUGHPUT),
@@ -120,7 +122,11 @@ public record ClusterOptions(
                 hints,
                 timeouts,
                 new MembershipOptions(
-                        null, membership.allocationFactor(), membership.replaceMemberAfter(), true),
+                        null,
+                        false,
+                        membership.allocationFactor(),
+                        membership.replaceMemberAfter(),
+                        true),
                 repair);
     }
 

@@ -84,8 +84,9 @@ public interface NodeControl {
 
     /// Takes another node out of the cluster, which is down for good.
     ///
+    /// @param acceptsDataLoss whether it may have the last copy of some rows
     /// @throws AdminException if that is none, or is up
-    CompletionStage<Void> removeNode(UUID hostId);
+    CompletionStage<Void> removeNode(UUID hostId, boolean acceptsDataLoss);
 
     /// Stops serving clients, flushes everything and takes no writes until the node is started anew.
     CompletionStage<Void> drain();

@@ -1,6 +1,7 @@
 package io.helenus.engine.server.monitoring;
 
 import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.LastCopies;
 import io.helenus.engine.cluster.gossip.GossipListener;
 import io.helenus.engine.cluster.gossip.LocalState;
 import io.helenus.engine.cluster.health.Impairment;
@@ -9,6 +10,7 @@ import io.helenus.engine.server.NodeComponents;
 import io.helenus.engine.server.NodeService;
 import io.helenus.gossip.Endpoint;
 import io.helenus.gossip.exchange.StateKey;
+import io.helenus.gossip.ring.Member;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -139,11 +141,10 @@ public final class SafetyNotices implements NodeService, GossipListener, LocalSt
         if (state.nodes().size() == 1) {
             return List.of();
         }
-        return state.placedGroups().stream()
-                .filter(group -> state.readBy(group).limitedTo(state.ring()).totalFactor() == 1)
-                .flatMap(group -> group.tables().stream())
-                .filter(table -> !table.isView())
-                .map(table -> table.keyspace() + "." + table.name())
-                .toList();
+        List<Member> nodes = state.ring().members();
+        return LastCopies.tableNames(
+                state.placedGroups().stream()
+                        .filter(group -> state.readBy(group).limitedTo(nodes).totalFactor() == 1)
+                        .toList());
     }
 }

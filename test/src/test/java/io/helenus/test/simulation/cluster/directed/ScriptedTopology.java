@@ -70,7 +70,9 @@ public final class ScriptedTopology {
                 script.scenario.admin.post(
                         cluster.serving().getFirst(),
                         "/v1/removenode",
-                        Json.object().put("host_id", node.hostId().toString())));
+                        Json.object()
+                                .put("host_id", node.hostId().toString())
+                                .put("accept_data_loss", true)));
     }
 
     public void beginAlter(int factor) {

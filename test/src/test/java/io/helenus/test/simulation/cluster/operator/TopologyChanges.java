@@ -300,7 +300,8 @@ public final class TopologyChanges implements Part {
                                                 cluster.anyNode(step.chance),
                                                 "/v1/removenode",
                                                 Json.object()
-                                                        .put("host_id", dead.hostId().toString()))
+                                                        .put("host_id", dead.hostId().toString())
+                                                        .put("accept_data_loss", true))
                                         .toString();
                     }
                     return dead.isMember() ? error : null;

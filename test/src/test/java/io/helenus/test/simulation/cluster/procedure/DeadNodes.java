@@ -4,6 +4,7 @@ import static io.helenus.test.simulation.machine.World.MILLI;
 import static io.helenus.test.simulation.machine.World.SECOND;
 
 import io.helenus.engine.coordinator.ConsistencyLevel;
+import io.helenus.engine.util.json.Json;
 import io.helenus.test.simulation.cluster.Part;
 import io.helenus.test.simulation.cluster.Plan;
 import io.helenus.test.simulation.cluster.Scenario;
@@ -72,8 +73,10 @@ final class DeadNodes implements Part {
         return cluster.ringSizes().get(node.datacenter) == 1;
     }
 
+    /// Sends a command that gives up a node, whose last replicas the model counts as lost.
     private AdminClient.Reply post(Step step, String path) {
-        return scenario.admin.post(cluster.anyNode(step.chance), path);
+        return scenario.admin.post(
+                cluster.anyNode(step.chance), path, Json.object().put("accept_data_loss", true));
     }
 
     private void switchOn(Step step, SimulatedNode removed) {
@@ -144,7 +147,11 @@ final class DeadNodes implements Part {
                 cluster.anyNode(step.chance),
                 lost.stream()
                         .map(node -> node.hostId().toString())
-                        .collect(Collectors.joining(",", "/v1/metadata/recover?lost=", "")));
+                        .collect(
+                                Collectors.joining(
+                                        ",",
+                                        "/v1/metadata/recover?accept_data_loss=true&lost=",
+                                        "")));
         step.log("the metadata is recovered");
         lost.forEach(node -> operator.replace(step, node, false));
         switchOn(step, lost.getFirst());

@@ -92,7 +92,7 @@ public final class SiteFailover implements Part {
                                 ? isOn(survivors, to)
                                 : isOn(survivors, from) && isOn(lost, to);
         loseSite(rows, cut, 2 * factors.get(datacenter) <= SimulatedCluster.total(factors));
-        run(FAILOVER + "?datacenter=" + datacenter, survivors);
+        run(FAILOVER + "?accept_data_loss=true&datacenter=" + datacenter, survivors);
         survivors.forEach(rows::checkSafeWrites);
         if (isCut) {
             rows.writeOnLostSide(chance.pick(lost));

@@ -23,7 +23,8 @@ public record MembershipRoutes(NodeControl node) {
                         "/v1/removenode",
                         "Remove a dead node, and stream its ranges to new replicas.",
                         this::removeNode,
-                        "host_id"));
+                        "host_id",
+                        TopologyRoutes.ACCEPT_DATA_LOSS));
     }
 
     private CompletionStage<Json> decommission(AdminRequest request) {
@@ -39,7 +40,7 @@ public record MembershipRoutes(NodeControl node) {
         } catch (IllegalArgumentException e) {
             throw AdminException.invalid("host_id is '%s', must be a UUID".formatted(text));
         }
-        return node.removeNode(hostId)
+        return node.removeNode(hostId, request.flag(TopologyRoutes.ACCEPT_DATA_LOSS))
                 .thenApply(_ -> Json.object().put("removed", hostId.toString()));
     }
 }

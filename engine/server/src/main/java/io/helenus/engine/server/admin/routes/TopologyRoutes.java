@@ -4,6 +4,7 @@ import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.Handover;
 import io.helenus.engine.cluster.InvalidTransformationException;
+import io.helenus.engine.cluster.LastCopies;
 import io.helenus.engine.cluster.NodeLookup;
 import io.helenus.engine.cluster.OperationChecks;
 import io.helenus.engine.cluster.OperationKind;
@@ -31,6 +32,8 @@ import org.jspecify.annotations.Nullable;
 /// The routes that move a token, assassinate a node, list, pause and abort topology operations, and recover the
 /// metadata log.
 public record TopologyRoutes(NodeControl node, TopologyOperator operator, QuorumRecovery recovery) {
+    /// The flag that lets a route give up the [LastCopies] of rows.
+    public static final String ACCEPT_DATA_LOSS = "accept_data_loss";
 
     public List<AdminRoute> routes() {
         return List.of(
@@ -69,16 +72,19 @@ public record TopologyRoutes(NodeControl node, TopologyOperator operator, Quorum
                         "/v1/assassinate",
                         "Remove a dead node without streaming.",
                         checked(this::assassinate),
-                        "node"),
+                        "node",
+                        ACCEPT_DATA_LOSS),
                 AdminRoute.post(
                         "/v1/removenode/force",
                         "Finish a removal without streaming.",
-                        checked(_ -> forceRemoval())),
+                        checked(this::forceRemoval),
+                        ACCEPT_DATA_LOSS),
                 AdminRoute.post(
                         "/v1/metadata/recover",
                         "Recover from a lost metadata majority; `lost` lists the dead nodes.",
                         checked(this::recover),
-                        "lost"));
+                        "lost",
+                        ACCEPT_DATA_LOSS));
     }
 
     /// Reports a refusal by the cluster state as a conflict, whether it is thrown or fails the stage.
@@ -223,22 +229,22 @@ public record TopologyRoutes(NodeControl node, TopologyOperator operator, Quorum
     }
 
     private CompletionStage<Json> assassinate(AdminRequest request) {
-        return assassinate(find(state(), request.requiredText("node")));
+        return assassinate(find(state(), request.requiredText("node")), request);
     }
 
-    private CompletionStage<Json> assassinate(ClusterNode dead) {
-        return operator.assassinate(dead)
+    private CompletionStage<Json> assassinate(ClusterNode dead, AdminRequest request) {
+        return operator.assassinate(dead, request.flag(ACCEPT_DATA_LOSS))
                 .thenApply(outcome -> {
                     AdminException.requireDone("The node was not removed", outcome);
                     return Json.object().put("removed", dead.hostId().toString());
                 });
     }
 
-    private CompletionStage<Json> forceRemoval() {
+    private CompletionStage<Json> forceRemoval(AdminRequest request) {
         List<ClusterNode> removals = subjects(state(), OperationKind.REMOVAL);
         return removals.isEmpty()
                 ? CompletableFuture.completedStage(Json.object().put("removed", new Json.Nothing()))
-                : assassinate(removals.getFirst()); // there is at most one
+                : assassinate(removals.getFirst(), request); // there is at most one
     }
 
     private CompletionStage<Json> abort(AdminRequest request) {
@@ -303,6 +309,9 @@ public record TopologyRoutes(NodeControl node, TopologyOperator operator, Quorum
         ClusterState state = state();
         Set<UUID> lost = new TreeSet<>();
         request.texts("lost").forEach(name -> lost.add(find(state, name).hostId()));
+        if (!request.flag(ACCEPT_DATA_LOSS)) {
+            LastCopies.on(state, lost).requireNone(LastCopies.BY_OPTION);
+        }
         return recovery.recover(lost)
                 .thenApply(after ->
                         Json.object()

@@ -354,7 +354,7 @@ public final class AdminService implements NodeControl {
     }
 
     @Override
-    public CompletionStage<Void> removeNode(UUID hostId) {
+    public CompletionStage<Void> removeNode(UUID hostId, boolean acceptsDataLoss) {
         requireStarted();
         ClusterState state = metadata.state();
         ClusterNode node = state.node(hostId);
@@ -369,7 +369,7 @@ public final class AdminService implements NodeControl {
         }
         LOG.info("Removing node {}", node);
         return membership
-                .remove(hostId, state.epoch())
+                .remove(hostId, state.epoch(), acceptsDataLoss)
                 .thenAccept(
                         outcome -> AdminException.requireDone("The node was not removed", outcome))
                 .thenAccept(_ -> LOG.info("Removed node {}", node));

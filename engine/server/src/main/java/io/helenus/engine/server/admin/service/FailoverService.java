@@ -1,5 +1,7 @@
 package io.helenus.engine.server.admin.service;
 
+import static io.helenus.engine.server.admin.routes.TopologyRoutes.ACCEPT_DATA_LOSS;
+
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.InvalidTransformationException;
 import io.helenus.engine.cluster.metadata.MetadataService;
@@ -103,13 +105,14 @@ public final class FailoverService implements NodeService {
                         "GET",
                         FAILOVER,
                         "What a failover from a lost data centre may lose, and its steps.",
-                        Set.of(DATACENTER),
+                        Set.of(DATACENTER, ACCEPT_DATA_LOSS),
                         request -> submit(() -> failover(request, _ -> {}).plan())),
                 AdminRoute.post(
                         FAILOVER,
                         "Declare a data centre lost, and go on without it.",
                         request -> run("failover", request, step -> failover(request, step).run()),
-                        DATACENTER),
+                        DATACENTER,
+                        ACCEPT_DATA_LOSS),
                 new AdminRoute(
                         "GET",
                         FAILBACK,
@@ -128,7 +131,12 @@ public final class FailoverService implements NodeService {
 
     private FailoverDriver failover(AdminRequest request, Consumer<String> step) {
         return new FailoverDriver(
-                cluster, membership, node.timer(), request.requiredText(DATACENTER), step);
+                cluster,
+                membership,
+                node.timer(),
+                request.requiredText(DATACENTER),
+                request.flag(ACCEPT_DATA_LOSS),
+                step);
     }
 
     private FailbackDriver failback(AdminRequest request, Consumer<String> step) {

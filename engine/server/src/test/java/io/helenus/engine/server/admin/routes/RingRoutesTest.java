@@ -417,7 +417,7 @@ class RingRoutesTest {
         }
 
         @Override
-        public CompletionStage<Void> removeNode(UUID hostId) {
+        public CompletionStage<Void> removeNode(UUID hostId, boolean acceptsDataLoss) {
             throw new UnsupportedOperationException();
         }
 

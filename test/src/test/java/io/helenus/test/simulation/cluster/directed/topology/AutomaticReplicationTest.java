@@ -7,15 +7,27 @@ import static io.helenus.test.simulation.machine.World.MILLI;
 import static io.helenus.test.simulation.machine.World.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.helenus.engine.cluster.ClusterNode;
+import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.messaging.Verb;
+import io.helenus.engine.cluster.placement.ClusterReplicas;
+import io.helenus.engine.cluster.placement.OwnedRanges;
+import io.helenus.engine.cluster.placement.PlacementUpdater;
+import io.helenus.engine.cluster.placement.TableReplicas;
+import io.helenus.engine.schema.ReplicationGroup;
 import io.helenus.engine.schema.ReplicationParams;
+import io.helenus.gossip.ring.RangeSet;
 import io.helenus.test.simulation.cluster.SimulatedCluster;
 import io.helenus.test.simulation.cluster.SimulatedNode;
 import io.helenus.test.simulation.cluster.directed.Directed;
 import io.helenus.test.simulation.cluster.directed.Script;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -114,26 +126,118 @@ final class AutomaticReplicationTest {
         assertThat(script.execute(ALL, "SELECT k FROM kv")).hasSize(rows);
     }
 
-    @Test
-    void aNodeThatFailsDuringTheStreamingDoesNotBlockWrites(Script script) {
-        start(script, 2, "");
-        script.post(script.node(0), "/v1/automation/pause");
-        SimulatedNode third = script.topology.beginBootstrap();
-        workUntil(script, settles(script, 3, 2));
-        script.sleep(10 * SECOND);
-        assertThat(replication(script).totalFactor()).as("while paused").isEqualTo(2);
-        try (var _ = script.faults.drop(Verb.FETCH_KEYSPACE)) {
-            script.post(script.node(0), "/v1/automation/resume");
-            script.await("the factor is raised", 30, () -> !script.cluster.isStable());
-            script.stop(third);
-            script.await("the change is undone", 30, settles(script, 3, 2));
+    /// No node may ever own less than the whole ring, or stream for a replication change.
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void aJoinAddsAReplicaAndMovesNothing(int together, Script script) {
+        script.settings.put("handover_steps", "3");
+        start(script, 1, "");
+        script.define(
+                "CREATE TABLE own (k int PRIMARY KEY) WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 1, 'auto_replication_factor': 3}");
+        UUID first = script.node(0).hostId();
+        List<String> faults = new ArrayList<>();
+        script.node(0)
+                .node()
+                .cluster()
+                .addListener((_, state) -> {
+                    for (ReplicationGroup group : state.placedGroups()) {
+                        if (state.relocationOf(group) != null
+                                || !OwnedRanges.complete(state, group, first)
+                                        .equals(RangeSet.ALL)) {
+                            faults.add(group + " at epoch " + state.epoch());
+                        }
+                    }
+                });
+        for (int nodes = 1 + together; nodes <= 3; nodes += together) {
+            IntStream.range(0, together).forEach(_ -> script.topology.beginBootstrap());
+            workUntil(script, settles(script, nodes, nodes));
         }
-        for (int key = 0; key < 10; key++) {
-            script.execute(script.node(0), ONE, Script.INSERT, rows++, 0);
+        assertThat(faults).isEmpty();
+
+        script.awaitAllUp();
+        script.awaitReplay();
+        script.stop(script.node(0));
+        script.stop(script.node(1));
+        assertComplete(script, script.node(2));
+    }
+
+    /// The first node may not have applied the switch, and then reads a quorum of one.
+    @Test
+    void aWriteAfterTheSwitchIsFoundByTheOldQuorum(Script script) {
+        start(script, 1, "");
+        script.topology.beginBootstrap();
+        script.topology.beginBootstrap();
+        script.awaitMoment(
+                "the switch",
+                () ->
+                        !script.cluster.state().group().isEmpty()
+                                && !script.cluster
+                                        .state()
+                                        .isStreamingFor(script.cluster.state().group().getFirst()));
+        ClusterState switched = script.cluster.state();
+
+        ClusterNode second = switched.group().getFirst();
+        ClusterReplicas replicas =
+                new ClusterReplicas(second.hostId(), second.location(), () -> null);
+        new PlacementUpdater(replicas).changed(switched);
+        switched.nodes().values().forEach(node -> replicas.setUp(node.endpoint(), true));
+        TableReplicas table = replicas.findGroup("ks");
+        assertThat(table.required(QUORUM)).isEqualTo(2);
+        assertThat(table.requireAliveForWrite(table.of(0), QUORUM)).isEqualTo(3);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void aDeadJoinerLeavesTheFactorAndAllRows(int nodes, Script script) {
+        start(script, nodes, "");
+        SimulatedNode joiner;
+        try (var _ = script.faults.drop(Verb.STREAM_PREPARE)) {
+            joiner = script.topology.beginBootstrap();
+            script.await(
+                    "the registration", 60, () -> script.cluster.state().nodes().size() > nodes);
+            joiner.retire();
+            script.cluster.forget(joiner);
+            script.sleep(30 * SECOND);
+        }
+        script.nodes().forEach(node -> assertComplete(script, node));
+        if (nodes == 2) {
+            script.execute(script.node(0), QUORUM, Script.INSERT, rows++, 0);
+        }
+        script.post(script.node(0), "/v1/operations/abort?operation=bootstrap");
+        assertThat(settles(script, nodes, nodes).getAsBoolean()).as("at once").isTrue();
+        script.execute(script.node(0), ALL, Script.INSERT, rows++, 0);
+        script.nodes().forEach(node -> assertComplete(script, node));
+    }
+
+    @Test
+    void aJoinWaitsForAFactorThatHasYetToRise(Script script) {
+        start(script, 2, SimulatedCluster.replicationClause(Map.of("dc1", 1)));
+        script.post(script.node(0), "/v1/automation/pause");
+        script.define("ALTER KEYSPACE ks WITH auto_replication_factor = 3");
+        SimulatedNode third = script.topology.beginBootstrap();
+        script.sleep(30 * SECOND);
+        assertThat(script.cluster.state().nodes()).hasSize(2);
+
+        script.post(script.node(0), "/v1/automation/resume");
+        workUntil(script, settles(script, 3, 3));
+        script.awaitAllUp();
+        script.awaitReplay();
+        assertComplete(script, third);
+    }
+
+    @Test
+    void aNodeThatIsDownLowersNoFactor(Script script) {
+        start(script, 3, SimulatedCluster.replicationClause(Map.of("dc1", 1)));
+        try (var _ = script.faults.drop(Verb.FETCH_KEYSPACE)) {
+            script.define("ALTER KEYSPACE ks WITH auto_replication_factor = 3");
+            script.await("the factor is raised", 30, () -> !script.cluster.isStable());
+            script.stop(script.node(2));
+            script.sleep(30 * SECOND);
+            assertThat(replication(script).totalFactor()).isEqualTo(3);
         }
         script.startAll();
         workUntil(script, settles(script, 3, 3));
-        assertComplete(script, third);
+        assertComplete(script, script.node(2));
     }
 
     @Test
@@ -226,7 +330,7 @@ final class AutomaticReplicationTest {
     void aViewIsCreatedWhileTheFactorRises(Script script) {
         start(script, 1, "");
         SimulatedNode second;
-        try (var _ = script.faults.drop(Verb.FETCH_KEYSPACE)) {
+        try (var _ = script.faults.drop(Verb.STREAM_PREPARE)) {
             second = script.topology.beginBootstrap();
             script.await("the factor is raised", 120, () -> replication(script).totalFactor() == 2);
             script.execute(script.node(0), ONE, VIEW);
@@ -243,7 +347,7 @@ final class AutomaticReplicationTest {
     @ValueSource(ints = {0, 1})
     void oneOfTwoNodesFailsWhileTheFactorRises(int failed, Script script) {
         start(script, 1, "");
-        try (var _ = script.faults.drop(Verb.FETCH_KEYSPACE)) {
+        try (var _ = script.faults.drop(Verb.STREAM_PREPARE)) {
             script.topology.beginBootstrap();
             script.await("the factor is raised", 120, () -> replication(script).totalFactor() == 2);
             script.stop(script.node(failed));

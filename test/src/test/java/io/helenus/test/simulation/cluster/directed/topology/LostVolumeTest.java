@@ -164,7 +164,8 @@ final class LostVolumeTest {
         SimulatedNode successor = startEmpty(script, lost, "db-2", false);
         script.sleep(30 * SECOND);
         assertThat(script.notices(successor))
-                .anyMatch(line -> line.contains("only replica of a part of keyspace rf1"));
+                .anyMatch(line ->
+                        line.contains("last available replica of some rows of table rf1.t."));
         script.define("DROP KEYSPACE rf1");
         assertReplaced(script, lost, successor);
     }
