@@ -1,6 +1,7 @@
 package io.helenus.test.simulation.cluster;
 
 import io.helenus.test.simulation.cluster.backup.RecoveryParts;
+import io.helenus.test.simulation.cluster.copies.CopyChecker;
 import io.helenus.test.simulation.cluster.fault.DiskFaults;
 import io.helenus.test.simulation.cluster.fault.MetadataLag;
 import io.helenus.test.simulation.cluster.fault.NetworkFaults;
@@ -8,6 +9,7 @@ import io.helenus.test.simulation.cluster.fault.ProcessFaults;
 import io.helenus.test.simulation.cluster.feed.FeedFaults;
 import io.helenus.test.simulation.cluster.feed.PlainFeedWorkload;
 import io.helenus.test.simulation.cluster.feed.SerialFeedWorkload;
+import io.helenus.test.simulation.cluster.growth.GrowthParts;
 import io.helenus.test.simulation.cluster.model.Convergence;
 import io.helenus.test.simulation.cluster.model.Leftovers;
 import io.helenus.test.simulation.cluster.model.LongLivedRows;
@@ -43,6 +45,9 @@ final class Parts {
     private Parts() {}
 
     static List<Workload> workloads(Scenario scenario) {
+        if (scenario.plan.has(GrowthParts.NAME)) {
+            return GrowthParts.workloads(scenario);
+        }
         List<Workload> all = new ArrayList<>();
         all.add(new RowWorkload(scenario));
         all.add(new CounterWorkload(scenario));
@@ -66,6 +71,9 @@ final class Parts {
 
     /// The scenario has its workloads by now.
     static List<Part> all(Scenario scenario) {
+        if (scenario.plan.has(GrowthParts.NAME)) {
+            return GrowthParts.all(scenario);
+        }
         List<Part> all = new ArrayList<>();
         all.add(new MixedRegions(scenario));
         all.add(new Configuration(scenario));
@@ -93,6 +101,7 @@ final class Parts {
         all.add(new Handovers(scenario));
         all.add(new ReplicationOptions(scenario));
         all.add(new LongLivedRows(scenario));
+        all.add(new CopyChecker(scenario));
         all.add(new SiteFailover(scenario));
         return all;
     }

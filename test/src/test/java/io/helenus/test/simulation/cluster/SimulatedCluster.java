@@ -6,7 +6,10 @@ import static io.helenus.test.simulation.machine.World.SECOND;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.NodeState;
 import io.helenus.engine.node.options.ClusterOptions;
+import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.ReplicationGroup;
+import io.helenus.test.simulation.cluster.growth.GrowthParts;
+import io.helenus.test.simulation.cluster.model.ExtendedDraws;
 import io.helenus.test.simulation.machine.Chance;
 import io.helenus.test.simulation.machine.Host;
 import java.util.ArrayList;
@@ -46,16 +49,17 @@ public final class SimulatedCluster {
     /// Whether a node that has left the ring stays switched on, because a failback brings it back.
     public boolean keepsRemovedNodes;
 
+    /// Whether the keyspace is created with factors that follow the number of nodes.
+    private final boolean isAutomatic;
+
     private @Nullable ClusterState latest;
 
     SimulatedCluster(Scenario scenario) {
         this.scenario = scenario;
         Plan plan = scenario.plan;
         Chance chance = plan.chance("shape");
-        int nodes =
-                plan.isSmall
-                        ? chance.oneOf(1, 2, 2, 2, 3, 3, 3, 3, 3, 4)
-                        : chance.oneOf(1, 2, 3, 3, 3, 3, 3, 4, 4, 4, 4, 5, 5, 6, NODES_MAX);
+        boolean grows = GrowthParts.draw(plan);
+        int nodes = grows ? chance.oneOf(1, 1, 1, 1, 2, 3) : drawNodes(plan, chance);
         int several = Math.min(nodes, chance.oneOf(2, 2, 3));
         int datacenters =
                 plan.feature("data-centres", nodes > 3 ? 0.4 : nodes > 1 ? 0.15 : 0) ? several : 1;
@@ -68,8 +72,19 @@ public final class SimulatedCluster {
         Map<String, Integer> factors = new TreeMap<>();
         sizes.forEach(
                 (name, size) -> factors.put(name, Math.min(size, chance.oneOf(1, 2, 3, 3, 3, 3))));
+        isAutomatic =
+                !grows
+                        && plan.seed >= ExtendedDraws.FIRST_GROWTH_SEED
+                        && plan.feature("automatic-factor", 0.3);
+        if (isAutomatic) {
+            factors.replaceAll((name, _) -> Math.min(sizes.get(name), 3));
+            replications.add(factors); // twice, because the model must expect a change at any time
+            plan.exclude("simple-strategy");
+        }
         replications.add(factors);
-        keyspaceOptions = replicationClause(factors);
+        keyspaceOptions =
+                replicationClause(factors)
+                        + (isAutomatic ? " AND auto_replication_factor = 3" : "");
         plan.trait("few-nodes", nodes <= 4);
         plan.trait("one-replica", total(factors) == 1);
         plan.trait("three-replicas", factors.containsValue(3));
@@ -81,6 +96,12 @@ public final class SimulatedCluster {
         boolean _ = plan.feature("fragments", 0.2);
         stallProbability =
                 plan.feature("thread-stalls", 0.4) ? plan.chance("stalls").oneOf(0.002, 0.02) : 0;
+    }
+
+    private static int drawNodes(Plan plan, Chance chance) {
+        return plan.isSmall
+                ? chance.oneOf(1, 2, 2, 2, 3, 3, 3, 3, 3, 4)
+                : chance.oneOf(1, 2, 3, 3, 3, 3, 3, 4, 4, 4, 4, 5, 5, 6, NODES_MAX);
     }
 
     void create() {
@@ -200,9 +221,20 @@ public final class SimulatedCluster {
             ClusterState known = each.isServing() ? each.node().cluster().current() : null;
             if (known != null && (latest == null || known.epoch() > latest.epoch())) {
                 latest = known;
+                recordAutomaticFactors();
             }
         }
         return latest;
+    }
+
+    private void recordAutomaticFactors() {
+        KeyspaceSchema keyspace = isAutomatic ? latest.schema().keyspace(KEYSPACE) : null;
+        if (keyspace != null && keyspace.replication().isAutomatic()) {
+            Map<String, Integer> factors = factorsOf(ReplicationGroup.of(keyspace));
+            if (!factors.equals(replications.getLast())) {
+                replications.add(factors);
+            }
+        }
     }
 
     /// After all nodes have returned to older copies.

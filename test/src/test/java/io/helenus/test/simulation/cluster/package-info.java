@@ -11,7 +11,8 @@
 ///
 /// A new `NodeService` runs here without any change. To exercise it, add a `Part` to `Parts`: it draws its features and
 /// actions from the `Plan`, and sets what it needs in `configure`. A new kind of table is a `Workload`, which every
-/// operation and fault then meets. A procedure of the manual with several commands belongs in `procedure`.
+/// operation and fault then meets. A procedure of the manual with several commands belongs in `procedure`. The scenarios
+/// of `growth` have a list of parts of their own.
 ///
 /// Scenario code blocks freely. Its threads switch only where they block, so it needs no locks. It must take time from
 /// `World` and randomness from `Chance`.

@@ -114,6 +114,11 @@ final class CallRewriter {
             code.invokedynamic(lambda.invokedynamic().asSymbol().withArgs(arguments));
         } else {
             code.invokestatic(target.owner(), target.methodName(), target.invocationType());
+            ClassDesc expected = ((InvokeInstruction) element).typeSymbol().returnType();
+            if (!expected.equals(ConstantDescs.CD_Object)
+                    && target.invocationType().returnType().equals(ConstantDescs.CD_Object)) {
+                code.checkcast(expected);
+            }
         }
 
         if (createsAssertionError(element)) {

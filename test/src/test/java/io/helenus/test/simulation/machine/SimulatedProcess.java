@@ -118,12 +118,18 @@ public final class SimulatedProcess {
 
     @SuppressWarnings("ThreadPriorityCheck") // this class is the scheduler that it yields to
     void suspend(long nanos) {
+        if (world.isProbing()) {
+            throw new AssertionError("A probe must not block");
+        }
         suspension = nanos;
         Thread.yield();
         suspension = 0; // a thread that is initializing a class cannot yield
     }
 
     void preempt() {
+        if (world.isProbing()) {
+            return;
+        }
         if (stallProbability > 0) {
             world.trace(0);
         }

@@ -31,6 +31,7 @@ import java.security.SecureRandomSpi;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -80,6 +81,9 @@ public final class SystemCalls extends JdkCalls {
 
     @Override
     protected RandomGenerator entropy(Object source) {
+        if (World.current().isProbing()) {
+            return unrecorded;
+        }
         if (source instanceof SecureRandomSpi
                 && (source.equals(lastSource) || productSources.contains(source))) {
             lastSource = source;
@@ -227,6 +231,25 @@ public final class SystemCalls extends JdkCalls {
             }
         }
         return ((DictionaryTrainer) trainer).dictionaryFor(samples, isWholeFile);
+    }
+
+    @Replaces("io/helenus/engine/storage/StorageEngine.start")
+    public static Object start(
+            Object engine, Object log, Object options, int lanes, Executor workers)
+            throws IOException {
+        return ProbedCalls.start(engine, log, options, lanes, workers);
+    }
+
+    @Replaces("io/helenus/engine/storage/lifecycle/Tracker.replace")
+    public static void replace(
+            Object tracker, Collection<?> gone, Collection<?> added, boolean keepsRows)
+            throws IOException {
+        ProbedCalls.replace(tracker, gone, added, keepsRows);
+    }
+
+    @Replaces("io/helenus/engine/cluster/ClusterState.apply")
+    public static Object apply(Object state, Object entry) {
+        return ProbedCalls.apply(state, entry);
     }
 
     @Replaces("java/lang/Runtime.availableProcessors")

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +43,8 @@ public final class World {
     private long now;
     private long traceHash;
     private LongConsumer observer = _ -> {};
+    private @Nullable Probe probe;
+    private boolean isProbing;
     private boolean isOver;
     private @Nullable Throwable failure;
 
@@ -173,6 +176,30 @@ public final class World {
     /// It receives each value of the trace, on the thread that adds it.
     public void observeTrace(LongConsumer values) {
         observer = values;
+    }
+
+    /// @param attached null for none
+    public void setProbe(@Nullable Probe attached) {
+        probe = attached;
+    }
+
+    /// Reports an event to the probe, without preemption or a draw from any process's randomness. What it throws fails the run.
+    void probe(Consumer<Probe> event) {
+        if (probe == null || isProbing) {
+            return;
+        }
+        isProbing = true;
+        try {
+            event.accept(probe);
+        } catch (RuntimeException | AssertionError e) {
+            fail(e);
+        } finally {
+            isProbing = false;
+        }
+    }
+
+    boolean isProbing() {
+        return isProbing;
     }
 
     public long traceHash() {

@@ -9,6 +9,7 @@
 /// | `MonitorWakeups` | resumes the threads that wait for a monitor |
 /// | `SimulatedJvm` | starts a JVM with `SimulationAgent` |
 /// | `CallRewriter` | redirects the calls that `SystemCalls` and `JdkCalls` declare with `@Replaces` |
+/// | `Probe`, `ProbedCalls` | lets a checker inspect the nodes at a metadata entry or a removal of SSTables, without changing the run |
 ///
 /// A node blocks in the JDK's pools, locks and futures and in Netty's event loops, whose clocks cannot be injected. The
 /// agent therefore replaces what lies below them:

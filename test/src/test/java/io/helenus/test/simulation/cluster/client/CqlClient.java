@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// Sends queries, and records their outcomes. Every request must get a response, and none may be a server error.
 public final class CqlClient {
@@ -37,6 +38,7 @@ public final class CqlClient {
     private final Scenario scenario;
     private final Chance chance;
     private final Map<String, Deque<CqlConnection>> idle = new HashMap<>();
+    private final Map<Long, Access> acknowledged = new HashMap<>(); // by client timestamp
     private long requests;
 
     public CqlClient(Scenario scenario) {
@@ -92,6 +94,9 @@ public final class CqlClient {
                 response.isOk()
                         ? Access.Outcome.ACKNOWLEDGED
                         : isRefused ? Access.Outcome.REFUSED : Access.Outcome.UNKNOWN);
+        if (response.isOk() && query.timestamp != null) {
+            acknowledged.put(query.timestamp, query.access);
+        }
         scenario.events.trace(() -> "request " + query.access + " -> " + response);
         if (!response.isOk()
                 && NEVER.contains(response.failure().code())
@@ -163,6 +168,11 @@ public final class CqlClient {
                 "lost metadata",
                 () -> current.get().isEmpty() ? "no node reaches epoch " + epoch : null);
         return chance.pick(current.get());
+    }
+
+    /// The acknowledged write that had this client timestamp; null if there is none.
+    public @Nullable Access acknowledgedWrite(long timestamp) {
+        return acknowledged.get(timestamp);
     }
 
     public long requests() {

@@ -12,6 +12,9 @@ public final class ExtendedDraws {
     /// From here on, ring changes may take several steps.
     public static final long FIRST_HANDOVER_SEED = 8_200_000_000L;
 
+    /// From here on, factors may be automatic, and some scenarios grow and shrink a cluster.
+    public static final long FIRST_GROWTH_SEED = 8_300_000_000L;
+
     private ExtendedDraws() {}
 
     public static boolean applyTo(Plan plan) {

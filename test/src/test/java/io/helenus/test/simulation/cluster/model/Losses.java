@@ -72,6 +72,16 @@ public final class Losses {
                 .reduce(time, Math::min);
     }
 
+    /// How many nodes may have lost a write that they had at a time, or that began then.
+    public int nodesSince(long time) {
+        return (int)
+                losses.stream()
+                        .filter(loss -> loss.time() >= time)
+                        .map(Loss::node)
+                        .distinct()
+                        .count();
+    }
+
     public boolean isEmpty() {
         return losses.isEmpty() && hintsLostAt < 0;
     }
