@@ -40,7 +40,9 @@ public enum StateKey {
     /// `open` if the node serves clients or nodes beyond loopback without authentication. Otherwise absent.
     ACCESS(18),
     /// The disk space that cleanup has freed during the topology operation in progress. Absent or empty without one.
-    FREED_SPACE(19);
+    FREED_SPACE(19),
+    /// How long the node's writes can take. Absent on releases up to 2.0.
+    WRITE_TIMEOUTS(20);
 
     private static final StateKey[] BY_NUMBER = new StateKey[values().length + 1];
 

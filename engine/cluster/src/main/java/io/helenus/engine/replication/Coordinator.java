@@ -1,6 +1,7 @@
 package io.helenus.engine.replication;
 
 import io.helenus.commitlog.CommitLogException;
+import io.helenus.engine.cluster.barrier.WritesInFlight;
 import io.helenus.engine.cluster.placement.ClusterReplicas;
 import io.helenus.engine.cluster.placement.ReplicatedTable;
 import io.helenus.engine.cluster.placement.TableReplicas;
@@ -43,6 +44,7 @@ public final class Coordinator {
     private final StorageEngine storage;
     private final CoordinatorEnvironment environment;
     private final CoordinatorComponents parts;
+    private final WritesInFlight inFlight;
 
     Coordinator(
             StorageEngine storage,
@@ -51,6 +53,7 @@ public final class Coordinator {
         this.storage = storage;
         this.environment = environment;
         this.parts = parts;
+        inFlight = environment.writesInFlight();
     }
 
     /// Starts the recovery of abandoned logged batches and transactions. Called about once a second; does not block.
@@ -148,8 +151,12 @@ public final class Coordinator {
     /// @param end completed later if this returns false
     /// @return whether it is done
     public boolean write(ReplicatedTable table, ByteWriter mutation, WriteCompletion end) {
+        return end.counted(inFlight, () -> route(table, mutation, end));
+    }
+
+    private boolean route(ReplicatedTable table, ByteWriter mutation, WriteCompletion end) {
         if (StampedWrites.needsStamp(table, mutation)) {
-            return write(new MutationBatch().add(table, mutation), end);
+            return route(new MutationBatch().add(table, mutation), end);
         }
         end.with(parts.failures);
         if (!table.replicas().areHereOnly()) {
@@ -172,6 +179,10 @@ public final class Coordinator {
     /// @param end completed later if this returns false
     /// @return whether it is done
     public boolean write(MutationBatch batch, WriteCompletion end) {
+        return end.counted(inFlight, () -> route(batch, end));
+    }
+
+    private boolean route(MutationBatch batch, WriteCompletion end) {
         end.with(parts.failures);
         if (StampedWrites.needsStamp(batch)) {
             return parts.changeOrder.writes().write(batch, end, this::write);
@@ -189,6 +200,10 @@ public final class Coordinator {
     /// @param end completed later if this returns false
     /// @return whether it is done
     public boolean writeDecided(MutationBatch batch, WriteCompletion end) {
+        return end.counted(inFlight, () -> routeDecided(batch, end));
+    }
+
+    private boolean routeDecided(MutationBatch batch, WriteCompletion end) {
         end.with(parts.failures);
         if (StampedWrites.needsStamp(batch)) {
             return parts.changeOrder.writes().write(batch, end, this::writeDecided);
@@ -217,15 +232,18 @@ public final class Coordinator {
     }
 
     /// A write to the only replica may wait as long as storage needs. Once another node is joining, though, the write
-    /// timeout applies: that node may have streamed the range without the write.
+    /// timeout applies, after which the write barrier does not wait for it. It fails too if streaming has begun meanwhile.
     ///
     /// @return false, as the write is not done
     private boolean pending(List<TableReplicas> placements, WriteCompletion end) {
         MonotonicClock nanoTime = environment.nanoTime();
         long deadline = nanoTime.getAsLong() + environment.timeouts().current().write().toNanos();
+        long epoch = environment.epochs().epoch();
         WriteCompletion _ =
-                end.expiresWhen(
-                        () -> !areHereOnly(placements) && nanoTime.getAsLong() - deadline >= 0);
+                end.expiresWhen(() ->
+                        !areHereOnly(placements)
+                                && (nanoTime.getAsLong() - deadline >= 0
+                                        || parts.calls.isOutdated(epoch)));
         return false;
     }
 
@@ -276,6 +294,11 @@ public final class Coordinator {
     /// @return whether it is done
     public boolean add(
             ReadExecutor reads, ReplicatedTable table, ByteWriter increments, WriteCompletion end) {
+        return end.counted(inFlight, () -> routeIncrements(reads, table, increments, end));
+    }
+
+    private boolean routeIncrements(
+            ReadExecutor reads, ReplicatedTable table, ByteWriter increments, WriteCompletion end) {
         if (!table.replicas().areHereOnly()) {
             return parts.replicatedCounters.add(
                     new MutationBatch().add(table, increments), end.with(parts.failures));
@@ -291,6 +314,11 @@ public final class Coordinator {
     /// @param end completed later if this returns false
     /// @return whether it is done
     public boolean add(ReadExecutor reads, MutationBatch increments, WriteCompletion end) {
+        return end.counted(inFlight, () -> routeIncrements(reads, increments, end));
+    }
+
+    private boolean routeIncrements(
+            ReadExecutor reads, MutationBatch increments, WriteCompletion end) {
         if (!increments.isHereOnly()) {
             return parts.replicatedCounters.add(increments, end.with(parts.failures));
         }

@@ -104,7 +104,6 @@ public final class CoordinatorComponents {
         RandomGenerator random = environment.random();
         ClusterReplicas replicas = environment.replicas();
         Messenger messenger = environment.messenger();
-        long longestWriteNanos = environment.timeouts().atStart().write().toNanos();
 
         // This node as a replica.
         queues = environment.newLocks(RequestTimeouts::write);
@@ -123,7 +122,12 @@ public final class CoordinatorComponents {
         reader = new ReplicaReader(storage, environment.readers(), recoveryGate);
         baseTables = new BaseTableWriter(storage, environment);
         admission =
-                new ReplicaAdmission(storage, environment.epochs(), nanoTime, environment.timer());
+                new ReplicaAdmission(
+                        storage,
+                        environment.epochs(),
+                        environment.writesInFlight(),
+                        nanoTime,
+                        environment.timer());
         slow = new SlowReplicas(replicas::all, messenger, nanoTime);
         writes = new ReplicaWriter(storage, baseTables, admission, slow, environment.timeouts());
 
@@ -136,7 +140,7 @@ public final class CoordinatorComponents {
                         storage,
                         writes,
                         replays,
-                        2 * longestWriteNanos,
+                        () -> 2 * environment.timeouts().longest().write().toNanos(),
                         nanoTime,
                         environment.queued());
         BatchIds batchIds = new BatchIds(wallMicros, random);

@@ -1,5 +1,6 @@
 package io.helenus.engine.storage;
 
+import io.helenus.engine.cluster.barrier.WriteBarrier;
 import io.helenus.engine.cluster.clock.ClockGuard;
 import io.helenus.engine.cluster.fairness.ServiceLevelScheduler;
 import io.helenus.engine.cluster.messaging.Messenger;
@@ -227,7 +228,12 @@ final class Counters {
                 },
                 NO_PEERS,
                 (_, _, _, _, _) -> false,
-                new NodeTimeouts(RequestTimeouts.DEFAULT),
+                new WriteBarrier(
+                        new NodeTimeouts(RequestTimeouts.DEFAULT, timing.nanoTime()),
+                        List::of,
+                        _ -> false,
+                        never,
+                        timing.nanoTime()),
                 executor,
                 executor,
                 ServiceLevelScheduler.withoutLevels(),

@@ -5,7 +5,6 @@ import io.helenus.engine.server.admin.AdminException;
 import io.helenus.engine.server.admin.SettingOverrides;
 import io.helenus.engine.util.metrics.LogText;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -321,16 +320,6 @@ public final class LiveSettings implements SettingOverrides {
             parsed.put(setting, text, source);
         } catch (InvalidValueException e) {
             return "%s is '%s', must be %s".formatted(name, text, e.wanted());
-        }
-        // The route for timeouts checks an override itself.
-        for (Setting<Duration> timeout : SettingScope.WRITE_TIMEOUTS) {
-            if (source == SettingSource.CLUSTER
-                    && timeout.equals(setting)
-                    && parsed.get(timeout).compareTo(configured.get(timeout)) > 0) {
-                return ("%s is '%s', must be at most the %s that the node started with, which topology changes and"
-                                + " repair wait for; to raise it, change helenus.yaml on all nodes and restart them")
-                        .formatted(name, text, configured.values().text(timeout));
-            }
         }
         values.copyFrom(parsed, setting);
         return null;

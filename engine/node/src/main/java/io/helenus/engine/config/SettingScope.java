@@ -1,7 +1,6 @@
 package io.helenus.engine.config;
 
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -9,14 +8,6 @@ import java.util.stream.Stream;
 
 /// Classifies settings: those that can change at run time, and those that differ between nodes by nature. Stateless.
 public final class SettingScope {
-    /// Topology changes, repair and batchlog replay wait as long as these were at the start, and then assume that all
-    /// earlier writes have ended. So they cannot be raised at run time.
-    static final List<Setting<Duration>> WRITE_TIMEOUTS =
-            List.of(
-                    Setting.WRITE_REQUEST_TIMEOUT,
-                    Setting.COUNTER_WRITE_REQUEST_TIMEOUT,
-                    Setting.CAS_CONTENTION_TIMEOUT);
-
     public static final List<Setting<?>> READ_LIMITS =
             List.of(
                     Setting.TOMBSTONE_WARN_THRESHOLD,
@@ -49,6 +40,9 @@ public final class SettingScope {
             List.of(
                     Setting.READ_REQUEST_TIMEOUT,
                     Setting.RANGE_REQUEST_TIMEOUT,
+                    Setting.WRITE_REQUEST_TIMEOUT,
+                    Setting.COUNTER_WRITE_REQUEST_TIMEOUT,
+                    Setting.CAS_CONTENTION_TIMEOUT,
                     Setting.TRUNCATE_REQUEST_TIMEOUT,
                     Setting.SLOW_QUERY_LOG_TIMEOUT,
                     Setting.AUTO_SNAPSHOT,
@@ -69,7 +63,6 @@ public final class SettingScope {
 
     private static final Set<Setting<?>> MUTABLE =
             Stream.of(
-                            WRITE_TIMEOUTS,
                             READ_LIMITS,
                             BATCH_LIMITS,
                             FUNCTION_TIMEOUTS,

@@ -171,7 +171,6 @@ final class NodeAdmin implements NodeService {
                         new SSTableRoutes(tables, node.compactions(), keys).routes(),
                         new LimitRoutes(
                                         node.replication().calls,
-                                        cluster.timeouts(),
                                         transfers == null ? null : transfers.throttle(),
                                         settings)
                                 .routes(),

@@ -4,6 +4,7 @@ import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.MembershipChange;
 import io.helenus.engine.cluster.NodeState;
+import io.helenus.engine.cluster.barrier.WriteBarrier;
 import io.helenus.engine.cluster.health.ReplicaHealth;
 import io.helenus.engine.cluster.identity.AddressAnnouncer;
 import io.helenus.engine.cluster.messaging.Timer;
@@ -13,6 +14,7 @@ import io.helenus.engine.cluster.metadata.MetadataEnvironment;
 import io.helenus.engine.cluster.metadata.MetadataService;
 import io.helenus.engine.cluster.metadata.QuorumRecovery;
 import io.helenus.engine.cluster.metadata.RestoreGuard;
+import io.helenus.engine.cluster.placement.NodeTimeouts;
 import io.helenus.engine.maintenance.topology.Membership;
 import io.helenus.engine.maintenance.topology.OperationResumer;
 import io.helenus.engine.maintenance.topology.Rebuild;
@@ -77,6 +79,7 @@ final class NodeMetadata implements LocalMetadata, AutoCloseable {
     private final ExecutorService applier;
     private final MetadataService service;
     private final LocalMember member;
+    private final WriteBarrier writeBarrier;
     private final TopologyChangeDriver steps;
     private final Membership membership;
     private final Rebuild rebuild;
@@ -101,7 +104,6 @@ final class NodeMetadata implements LocalMetadata, AutoCloseable {
         this.log = log;
         this.history = history;
         this.identity = identity;
-        var timeouts = options.cluster().timeouts();
         ExecutorFactory executors = machine.executors();
         joinMarker = new JoinMarker(files);
         owner = executors.scheduler("helenus-metadata");
@@ -125,9 +127,21 @@ final class NodeMetadata implements LocalMetadata, AutoCloseable {
                 new RestoreGuard(new RestoreDetector(options.metadataDirectory(), files), service);
         announcer = new AddressAnnouncer(service, member::joining, this.tasks, servingStop::stop);
         entry = new ClusterEntry(options, service, member, joinMarker, announcer, timer, stopped);
+        writeBarrier =
+                new WriteBarrier(
+                        new NodeTimeouts(options.cluster().timeouts(), timing.nanoTime()),
+                        this::peers,
+                        service::isUp,
+                        timer,
+                        timing.nanoTime());
         steps =
                 new TopologyChangeDriver(
-                        service, service.fence, service::isUp, timer, timing.nanoTime(), timeouts);
+                        service,
+                        service.fence,
+                        writeBarrier,
+                        service::isUp,
+                        timer,
+                        timing.nanoTime());
         membership =
                 new Membership(
                         service,
@@ -143,6 +157,19 @@ final class NodeMetadata implements LocalMetadata, AutoCloseable {
                         files,
                         service::isUp,
                         executors.virtualThreadPerTask("helenus-rebuild"));
+    }
+
+    WriteBarrier writeBarrier() {
+        return writeBarrier;
+    }
+
+    private List<ClusterNode> peers() {
+        ClusterState state = service.current();
+        return state == null
+                ? List.of()
+                : state.nodes().values().stream()
+                        .filter(node -> !node.hostId().equals(identity.hostId()))
+                        .toList();
     }
 
     private void leaveLog() {

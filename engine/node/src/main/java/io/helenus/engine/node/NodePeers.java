@@ -5,6 +5,7 @@ import static io.helenus.engine.node.service.ShutdownPhase.JOBS;
 import static io.helenus.engine.node.service.ShutdownPhase.MESSAGING;
 
 import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.barrier.PeerTimeouts;
 import io.helenus.engine.cluster.gossip.GossipListener;
 import io.helenus.engine.cluster.gossip.GossipService;
 import io.helenus.engine.cluster.gossip.LocalState;
@@ -90,6 +91,7 @@ final class NodePeers implements NodeService {
                 new Messenger(
                         opened.agreed().self(), timing, metadata::messageEpoch, this::isMember);
         messenger.onStart(() -> metadata.connect(messenger, this::isUp));
+        messenger.onStart(() -> opened.agreed().writeBarrier().connect(messenger));
     }
 
     /// Creates gossip and streaming. Nothing runs before [#listen].
@@ -119,10 +121,11 @@ final class NodePeers implements NodeService {
                 new ArrayList<>(List.of(local.peerFacts(), newClusterEvents(node), node.health()));
         allListeners.addAll(listeners);
         HintBacklogs backlogs = newHintBacklogs(node);
-        allListeners.add(backlogs);
+        PeerTimeouts timeouts = agreed.writeBarrier().peerTimeouts();
+        allListeners.addAll(List.of(backlogs, timeouts));
         viewBuilds.gossipWith(this::withGossip);
         List<LocalState> allStates = new ArrayList<>(states);
-        allStates.addAll(List.of(node.health(), backlogs));
+        allStates.addAll(List.of(node.health(), backlogs, timeouts));
         NodeInternode.Identity identity = newIdentity(node, local, viewBuilds, allStates);
         RangeMovements moves = newMovements(node, pacer);
         agreed.membership().movesRowsWith(moves, () -> NodeFollowUps.handOver(node));
@@ -219,7 +222,7 @@ final class NodePeers implements NodeService {
                                 node.timing(),
                                 messenger,
                                 node.isUp(),
-                                node.replication().coordinator.environment().timeouts(),
+                                opened.agreed().writeBarrier(),
                                 options.cluster().streamBytesPerSecond(),
                                 options.settings().freeSpaceMin(),
                                 new StreamLimits(

@@ -10,7 +10,6 @@ import io.helenus.engine.cluster.health.MetadataLag;
 import io.helenus.engine.cluster.health.ReplicaHealth;
 import io.helenus.engine.cluster.messaging.Timer;
 import io.helenus.engine.cluster.metadata.MetadataService;
-import io.helenus.engine.cluster.placement.NodeTimeouts;
 import io.helenus.engine.node.options.NodeOptions;
 import io.helenus.engine.node.service.FailureGuard;
 import io.helenus.engine.node.service.NodeContext;
@@ -76,7 +75,7 @@ final class NodeReplication implements NodeService {
                         catalog,
                         replicas,
                         hints,
-                        new NodeTimeouts(options.cluster().timeouts()),
+                        opened.agreed().writeBarrier(),
                         threads.requests().orElse(threads.queuedWrites()),
                         scheduler.replicaReads(
                                 threads.readers(),

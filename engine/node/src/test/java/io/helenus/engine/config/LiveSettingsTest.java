@@ -104,7 +104,6 @@ final class LiveSettingsTest {
             textBlock =
                     """
                     read_request_timeout        | 1ms | must be a duration from 10ms
-                    write_request_timeout       | 3s  | must be at most the 2s that the node started with
                     request_timeout             | 1s  | cannot change at run time
                     read_request_timeot         | 1s  | did you mean 'read_request_timeout'
                     tombstone_failure_threshold | 10  | tombstone_warn_threshold is 1000, must be at most

@@ -23,10 +23,7 @@ final class LimitCommands {
         commands.get("gettimeout", TIMEOUTS, "Print a request timeout.")
                 .required("type", "TYPE", String.class, TYPES)
                 .printsLine("Current timeout for type %s: %s ms", "type", "millis");
-        commands.post(
-                        "settimeout",
-                        TIMEOUTS,
-                        "Set a request timeout until the next restart. Those of writes cannot exceed their settings.")
+        commands.post("settimeout", TIMEOUTS, "Set a request timeout until the next restart.")
                 .required("type", "TYPE", String.class, TYPES)
                 .required("millis", "MILLIS", long.class);
         commands.add(GetStreamThroughput.class);

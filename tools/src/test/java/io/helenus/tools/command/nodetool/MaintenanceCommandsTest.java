@@ -158,13 +158,13 @@ class MaintenanceCommandsTest {
     }
 
     @Test
-    void writeTimeoutsCannotExceedTheirSettings() {
+    void timeoutsCanBeRaised() {
         node.run(0, "settimeout", "range", "20000");
 
         assertThat(node.run(0, "gettimeout", "range"))
                 .isEqualTo("Current timeout for type range: 20000 ms\n");
-        assertThat(node.run(1, "settimeout", "write", "20000"))
-                .contains("write_request_timeout (2000 ms)");
+        node.run(0, "settimeout", "write", "20000");
+        assertThat(node.run(0, "gettimeout", "write")).contains("20000");
         assertThat(node.run(1, "settimeout", "read", "0")).contains("millis is 0");
     }
 

@@ -6,12 +6,14 @@ import io.helenus.engine.util.clock.MonotonicClock;
 import io.helenus.gossip.Endpoint;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.ObjLongConsumer;
@@ -208,12 +210,23 @@ public final class Messenger implements MessageTransport.Receiver, AutoCloseable
                         version,
                         Message.Kind.REQUEST,
                         id,
-                        epoch.getAsLong(),
+                        epochFor(handler),
                         deadline,
                         payload,
                         null,
                         null,
                         level));
+    }
+
+    /// The placement changes before the epoch does, so the epoch has to be read first.
+    private long epochFor(ResponseHandler handler) {
+        long present = epoch.getAsLong();
+        return Math.min(present, handler.epochMax());
+    }
+
+    /// The metadata epoch that this node's messages carry.
+    public long epoch() {
+        return epoch.getAsLong();
     }
 
     /// Whether a request may be sent. If not, it fails on the timer, because a handler never runs within a sending call.
@@ -264,7 +277,7 @@ public final class Messenger implements MessageTransport.Receiver, AutoCloseable
                         MessagingVersion.OLDEST,
                         Message.Kind.REQUEST,
                         id,
-                        epoch.getAsLong(),
+                        epochFor(handler),
                         deadline,
                         payload,
                         count == 1 ? null : new Route.Onward(nodes.subList(1, count)),
@@ -531,6 +544,13 @@ public final class Messenger implements MessageTransport.Receiver, AutoCloseable
     /// Fails the requests that are [cancelled][ResponseHandler#isCancelled], and reports their recipients and ids. Only after [#start].
     public void failCancelled(ObjLongConsumer<Endpoint> each) {
         pending().failCancelled(each);
+    }
+
+    /// Finds the requests of some verbs that await a response.
+    ///
+    /// @return tests whether they have all ended; for one thread at a time
+    public BooleanSupplier watchPending(Set<Verb> verbs) {
+        return isStarted() ? pending().watch(verbs) : () -> true;
     }
 
     /// Requests that wait for an answer.

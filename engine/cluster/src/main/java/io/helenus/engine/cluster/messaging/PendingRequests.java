@@ -5,8 +5,10 @@ import io.helenus.gossip.Endpoint;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Predicate;
@@ -181,7 +183,29 @@ final class PendingRequests {
                 });
     }
 
+    /// See [Messenger#watchPending].
+    BooleanSupplier watch(Set<Verb> verbs) {
+        List<Pending> watched = find(request -> verbs.contains(request.verb));
+        return () -> {
+            watched.removeIf(request -> !contains(request.id));
+            return watched.isEmpty();
+        };
+    }
+
+    private boolean contains(long id) {
+        for (Pending each = slots.get(slot(id)); each != null; each = each.next) {
+            if (each.id == id) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     private void drainIf(Predicate<Pending> matches, Consumer<Pending> consumer) {
+        end(find(matches), consumer);
+    }
+
+    private List<Pending> find(Predicate<Pending> matches) {
         List<Pending> all = new ArrayList<>();
         for (int slot = 0; slot < slots.length(); slot++) {
             for (Pending each = slots.get(slot); each != null; each = each.next) {
@@ -190,7 +214,7 @@ final class PendingRequests {
                 }
             }
         }
-        end(all, consumer);
+        return all;
     }
 
     /// Walks over all of them.

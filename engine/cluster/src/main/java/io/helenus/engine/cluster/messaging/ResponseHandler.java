@@ -18,6 +18,12 @@ public interface ResponseHandler {
         return false;
     }
 
+    /// The latest metadata epoch that the request may carry. A write whose replicas were chosen before a change of the placement
+    /// must not claim to know of that change.
+    default long epochMax() {
+        return Long.MAX_VALUE;
+    }
+
     /// For requests off the hot path, whose handler has no state of its own.
     static ResponseHandler of(Consumer<Message> responded, Consumer<RequestFailure> failed) {
         return new ResponseHandler() {

@@ -80,6 +80,8 @@ public enum Verb {
 
     /// Stop coordinating until an epoch is applied; see [io.helenus.engine.cluster.metadata.EpochFence].
     EPOCH_FENCE(175, true, Duration.ofSeconds(10)),
+    /// Respond when the writes in flight have ended; see [io.helenus.engine.cluster.barrier].
+    AWAIT_WRITES(176, true, Duration.ofSeconds(10)),
     /// Upload the archive up to a moment; see [io.helenus.engine.backup.archive].
     ARCHIVE_NOW(118, false, Duration.ofSeconds(30)),
     /// Since version 11: try the snapshots of tables, and list those of dropped columns; see [io.helenus.engine.backup.undo].

@@ -55,6 +55,7 @@ public final class ClusterReplicas {
     private volatile Map<String, Replication> replications = Map.of();
     private Set<UUID> beingRemoved = Set.of(); // never iterated
     private long version;
+    private long epoch; // of the state that the placement has
     private volatile long downDigest;
 
     /// @param self host id of this node
@@ -142,6 +143,7 @@ public final class ClusterReplicas {
                 GrowingRing.of(state),
                 dead,
                 byGroup);
+        epoch = state.epoch();
     }
 
     /// Whether a data centre must store nothing of a table, view or change log: the table has a replication of its own, which
@@ -199,7 +201,9 @@ public final class ClusterReplicas {
         layouts.keySet().retainAll(Set.copyOf(replications.values()));
         bound.forEach((id, each) ->
                 each.replicas()
-                        .areAt(layout(Objects.requireNonNull(replicationOf(id, each.keyspace())))));
+                        .areAt(
+                                layout(Objects.requireNonNull(replicationOf(id, each.keyspace()))),
+                                epoch));
     }
 
     private void moved(Ring present, List<RingChange> underWay) {
@@ -298,8 +302,8 @@ public final class ClusterReplicas {
                     pending.isEmpty()
                             ? known.computeIfAbsent(
                                     List.of(natural, next, outgoing),
-                                    _ -> new ReplicaSet(natural, List.of(), next, outgoing))
-                            : new ReplicaSet(natural, pending, next, outgoing);
+                                    _ -> new ReplicaSet(natural, List.of(), next, outgoing, sets))
+                            : new ReplicaSet(natural, pending, next, outgoing, sets);
         }
         return ReplicaLayout.spread(counts, otherCounts(replication), placement, sets);
     }

@@ -61,6 +61,11 @@ public final class LatencySample {
     public ResponseHandler endedBy(Endpoint node, ResponseHandler handler) {
         return new ResponseHandler() {
             @Override
+            public long epochMax() {
+                return handler.epochMax();
+            }
+
+            @Override
             public void onResponse(Endpoint from, Message response) {
                 if (from.equals(node)) {
                     completed();

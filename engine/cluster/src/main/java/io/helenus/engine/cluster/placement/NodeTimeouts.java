@@ -1,15 +1,19 @@
 package io.helenus.engine.cluster.placement;
 
-/// A node's request timeouts, which an operator can change while it runs. Any thread.
-///
-/// Whatever waits for a response or a lock uses [#current]. Only a barrier uses [#atStart].
-public final class NodeTimeouts {
-    private final RequestTimeouts atStart;
-    private volatile RequestTimeouts current;
+import io.helenus.engine.util.clock.MonotonicClock;
 
-    public NodeTimeouts(RequestTimeouts atStart) {
-        this.atStart = atStart;
-        current = atStart;
+/// A node's request timeouts, which an operator can change while it runs. Any thread.
+public final class NodeTimeouts {
+    private final MonotonicClock nanoTime;
+    private volatile RequestTimeouts current; // written under this
+    private RequestTimeouts earlier; // guarded by this, as the next
+    private long earlierUntilNanos;
+
+    public NodeTimeouts(RequestTimeouts configured, MonotonicClock nanoTime) {
+        this.nanoTime = nanoTime;
+        current = configured;
+        earlier = configured;
+        earlierUntilNanos = nanoTime.getAsLong();
     }
 
     /// The values in force, after `ALTER SYSTEM` and `nodetool settimeout`.
@@ -17,14 +21,17 @@ public final class NodeTimeouts {
         return current;
     }
 
-    /// For a barrier, which waits until every write in flight has ended. The timeouts of writes cannot be raised above
-    /// these values, so they also bound a write that began before a change, or on a node with another value in force.
-    public RequestTimeouts atStart() {
-        return atStart;
+    /// The highest values that a write in flight may have begun with.
+    public synchronized RequestTimeouts longest() {
+        return nanoTime.getAsLong() - earlierUntilNanos < 0 ? current.max(earlier) : current;
     }
 
     /// Applies to the waits that begin from now on.
-    public void change(RequestTimeouts changed) {
+    public synchronized void change(RequestTimeouts changed) {
+        long now = nanoTime.getAsLong();
+        earlier = longest();
+        earlierUntilNanos =
+                now + Math.max(earlierUntilNanos - now, current.longestWrite().toNanos());
         current = changed;
     }
 }

@@ -15,6 +15,10 @@ public final class ReplicaSet {
     private final ReplicaNode[] pending;
     private final ReplicaNode[] others;
     private final List<ReplicaNode> outgoing;
+
+    /// The array of the [ReplicaLayout] that has this set or the one that it is a part of; null if there is none.
+    final ReplicaSet @Nullable [] origin;
+
     private volatile @Nullable ReplicaSet local; // created on first use, like the next
     private volatile @Nullable ReplicaSet remote;
 
@@ -23,7 +27,7 @@ public final class ReplicaSet {
     /// @param others may stand in for those that are down, the first ones first
     public ReplicaSet(
             List<ReplicaNode> natural, List<ReplicaNode> pending, List<ReplicaNode> others) {
-        this(natural, pending, others, List.of());
+        this(natural, pending, others, List.of(), null);
     }
 
     /// @param outgoing the natural and pending replicas that lose the range when its movement ends
@@ -31,7 +35,9 @@ public final class ReplicaSet {
             List<ReplicaNode> natural,
             List<ReplicaNode> pending,
             List<ReplicaNode> others,
-            List<ReplicaNode> outgoing) {
+            List<ReplicaNode> outgoing,
+            ReplicaSet @Nullable [] origin) {
+        this.origin = origin;
         this.outgoing = outgoing;
         this.others = others.toArray(new ReplicaNode[0]);
         this.natural = natural.toArray(new ReplicaNode[0]);
@@ -81,7 +87,8 @@ public final class ReplicaSet {
                 Stream.of(natural).filter(isKept).toList(),
                 Stream.of(pending).filter(isKept).toList(),
                 List.of(),
-                leaving);
+                leaving,
+                origin);
     }
 
     public int size() {

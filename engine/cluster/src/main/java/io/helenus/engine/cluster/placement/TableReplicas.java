@@ -5,12 +5,14 @@ import io.helenus.engine.error.CqlException;
 import io.helenus.engine.error.CqlException.Unavailable;
 import io.helenus.engine.storage.changefeed.ChangeStreams;
 import io.helenus.gossip.ring.TokenRange;
+import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Finds the replicas of a table's tokens, and checks that enough are up for a consistency level. Statements hold on
@@ -23,7 +25,14 @@ public final class TableReplicas {
         @Nullable String closed();
     }
 
+    /// A write takes seconds, and a driver changes a placement at most twice before it waits for the writes in flight.
+    private static final int FORMER_LAYOUTS_MAX = 8;
+
+    /// A layout that the table has left. The reference is weak because only writes in flight need it.
+    private record FormerLayout(WeakReference<ReplicaSet[]> sets, long lastEpoch) {}
+
     private final Gate gate;
+    private volatile List<FormerLayout> former = List.of(); // latest first; written under this
     private volatile ReplicaLayout layout;
     private volatile @Nullable String outage;
     private volatile @Nullable ViewReplicaPairing pairing; // created by the first view update
@@ -36,13 +45,20 @@ public final class TableReplicas {
     }
 
     /// The cluster, or the replication of the table, is another one now.
-    synchronized void areAt(ReplicaLayout now) {
+    ///
+    /// @param lastEpoch of the previous layout
+    synchronized void areAt(ReplicaLayout now, long lastEpoch) {
         if (!now.equals(layout)) {
+            FormerLayout left = new FormerLayout(new WeakReference<>(layout.sets), lastEpoch);
+            former =
+                    Stream.concat(Stream.of(left), former.stream())
+                            .limit(FORMER_LAYOUTS_MAX)
+                            .toList();
             placementChanges.incrementAndGet();
             layout = now;
             pairing = null; // the same layout may come back later
             if (existing != null) {
-                existing.areAt(now.onExistingReplicas());
+                existing.areAt(now.onExistingReplicas(), lastEpoch);
             }
         }
     }
@@ -65,6 +81,21 @@ public final class TableReplicas {
     /// The current replicas of all tokens. Each change of them gives another object.
     public ReplicaLayout layout() {
         return layout;
+    }
+
+    /// The last metadata epoch at which a write could have chosen some replicas of this table; [Long#MAX_VALUE] while they
+    /// are current. Its requests carry no later one, so that a streaming source can refuse a write that bypasses its receiver.
+    @SuppressWarnings("ReferenceEquality") // each layout has its own array
+    public long lastEpochOf(ReplicaSet chosen) {
+        if (chosen.origin == layout.sets || chosen.origin == null) {
+            return Long.MAX_VALUE;
+        }
+        for (FormerLayout each : former) {
+            if (each.sets().refersTo(chosen.origin)) {
+                return each.lastEpoch();
+            }
+        }
+        return 0;
     }
 
     /// How often the replicas of the table have changed in this process.

@@ -22,7 +22,7 @@
 /// | `SloppyQuorumSubstitutes` | the nodes that store a write for replicas that are down |
 /// | `ViewReplicaPairing` | the view replicas that a base replica updates |
 /// | `RequestTimeouts`, `SpeculativeRetryDelay` | how long requests wait for replicas |
-/// | `NodeTimeouts` | the timeouts in force, and those at the node's start, which barriers use |
+/// | `NodeTimeouts` | the timeouts in force, and the highest that a write in flight may have |
 ///
 /// The metadata and gossip threads update the placement. Any thread reads it, through immutable snapshots; only a
 /// node's liveness, health and latency change in place.

@@ -6,19 +6,14 @@ import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.ClusterTransformation;
 import io.helenus.engine.cluster.agreement.Outcome;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
-import io.helenus.engine.cluster.placement.NodeTimeouts;
-import io.helenus.engine.cluster.placement.RequestTimeouts;
 import io.helenus.engine.replication.Coordinator;
 import io.helenus.engine.replication.sync.AntiEntropyRepair;
 import io.helenus.engine.replication.sync.ReplicaSyncException;
 import io.helenus.engine.schema.ReplicationGroup;
 import io.helenus.engine.schema.SchemaTransformation;
 import io.helenus.engine.schema.TableSchema;
-import io.helenus.engine.types.ListType;
 import io.helenus.engine.util.throttle.Throttle;
 import java.io.IOException;
-import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +35,7 @@ record TableActivation(
             throw new IOException("token ranges are moving");
         }
         drainAllNodes();
-        coordinator.environment().timer().sleep(longestWrite().toNanos());
+        var _ = await(coordinator.environment().writeBarrier().earlierWrites());
         drainAllNodes();
         drainAllNodes();
         repair();
@@ -54,19 +49,6 @@ record TableActivation(
 
     private void drainAllNodes() throws IOException, ReplicaSyncException {
         drain.await(coordinator.sync().live(start.nodes().keySet()), start.epoch(), null, 0);
-    }
-
-    /// An LWT is decided before it is written, which takes twice its timeout if it is in doubt, and an update of a list by index or value is read first.
-    private Duration longestWrite() {
-        NodeTimeouts both = coordinator.environment().timeouts();
-        RequestTimeouts timeouts = both.atStart();
-        boolean hasLists =
-                table.columns().stream()
-                        .anyMatch(each -> each.isMultiCell() && each.type() instanceof ListType);
-        Duration decision = timeouts.conditional().multipliedBy(2);
-        Duration read = Collections.max(List.of(timeouts.read(), both.current().read()));
-        boolean isReadLonger = hasLists && read.compareTo(decision) > 0;
-        return timeouts.write().plus(isReadLonger ? read : decision);
     }
 
     private void repair() throws ReplicaSyncException {

@@ -20,7 +20,7 @@
 /// # Steps
 ///
 /// 1. Every node confirms that it has the new schema. A node that is down may hold hints, so all must be up.
-/// 2. The driver waits for as long as a write can take, so that none from the old schema is in flight.
+/// 2. The driver waits at the [write barrier][io.helenus.engine.cluster.barrier], so that no write from the old schema is in flight.
 /// 3. Every node replays its batchlog entries and hints; for `DISABLING` it first scans for the table's transactions, and ends them.
 ///    This is done twice, because a replay may store a hint on a node that has already responded.
 /// 4. Anti-entropy repair copies to all replicas what only some have, such as writes at `ONE`.

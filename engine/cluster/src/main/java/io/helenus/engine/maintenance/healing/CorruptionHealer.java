@@ -5,6 +5,7 @@ import io.helenus.engine.cluster.health.Impairment;
 import io.helenus.engine.maintenance.streaming.TransferEnvironment;
 import io.helenus.engine.maintenance.streaming.TransferException;
 import io.helenus.engine.maintenance.streaming.Transfers;
+import io.helenus.engine.replication.request.BlockingWaiter;
 import io.helenus.engine.schema.ReplicationGroup;
 import io.helenus.engine.schema.ReplicationParams;
 import io.helenus.engine.storage.Healer;
@@ -125,7 +126,7 @@ public final class CorruptionHealer implements Healer {
                 healings.put(table, healing);
                 task.resetBackoff();
                 // A write in the lost blocks may still be on its way to the other replicas.
-                healing.transfer().pause(environment.timeouts().atStart().write().toNanos());
+                var _ = BlockingWaiter.resultOf(environment.writeBarrier().earlierWrites());
             }
             healing.run(group);
             end(table);

@@ -1,11 +1,11 @@
 package io.helenus.engine.maintenance.streaming;
 
+import io.helenus.engine.cluster.barrier.WriteBarrier;
 import io.helenus.engine.cluster.disk.Disks;
 import io.helenus.engine.cluster.health.ReplicaHealth;
 import io.helenus.engine.cluster.messaging.Messenger;
 import io.helenus.engine.cluster.messaging.Timing;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
-import io.helenus.engine.cluster.placement.NodeTimeouts;
 import io.helenus.engine.compaction.ColdOffload;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.util.background.BackgroundTasks;
@@ -26,7 +26,7 @@ public record TransferEnvironment(
         Timing timing,
         Messenger messenger,
         Predicate<Endpoint> isUp,
-        NodeTimeouts timeouts,
+        WriteBarrier writeBarrier,
         long bytesPerSecond,
         long reservedBytes,
         StreamLimits limits,

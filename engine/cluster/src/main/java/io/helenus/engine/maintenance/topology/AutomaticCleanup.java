@@ -8,6 +8,7 @@ import io.helenus.engine.cluster.Relocation;
 import io.helenus.engine.cluster.placement.OwnedRanges;
 import io.helenus.engine.compaction.Compactions;
 import io.helenus.engine.compaction.OwnedTokens;
+import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.maintenance.streaming.RangeFetch;
 import io.helenus.engine.maintenance.streaming.SSTableSlice;
 import io.helenus.engine.maintenance.streaming.TransferEnvironment;
@@ -36,6 +37,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
@@ -77,7 +79,7 @@ final class AutomaticCleanup {
     /// What this node has lost in each change of its ranges within the quiet period, oldest first.
     private final Deque<Map<String, RangeSet>> recent = new ArrayDeque<>();
 
-    /// Likewise within the time that a write can take. A write that reads first, for a view or a counter, still needs these rows.
+    /// Likewise until the writes from before it have ended. A write that reads first, for a view or a counter, still needs these rows.
     private final Deque<Map<String, RangeSet>> written = new ArrayDeque<>();
 
     /// The groups with stale ranges from a step that was not the last. Never iterated.
@@ -138,7 +140,7 @@ final class AutomaticCleanup {
             foreign.values().removeIf(RangeSet::isEmpty);
         }
         recordLosses(foreign, state);
-        beginQuietPeriod(foreign, state);
+        beginQuietPeriod(foreign);
     }
 
     /// Whether a table of other data centres has no rows here, so that it needs no erasure.
@@ -177,7 +179,7 @@ final class AutomaticCleanup {
         }
         if (!lost.isEmpty() || TableOwnership.mayHaveGained(before, after, self)) {
             layout++;
-            beginQuietPeriod(lost, after);
+            beginQuietPeriod(lost);
         } else if (!stale.isEmpty() || !dropped.isEmpty()) {
             task.runAfter(QUIET_NANOS); // an operation that has held the cleanup up may have ended
         }
@@ -200,7 +202,7 @@ final class AutomaticCleanup {
                     && !stale.of(group.id()).isEmpty()
                     && before.excludes(table.id(), self)) {
                 dropped.add(group);
-                beginQuietPeriod(Map.of(), after);
+                beginQuietPeriod(Map.of());
             }
         }
     }
@@ -364,8 +366,7 @@ final class AutomaticCleanup {
             if (hasLeftDatacenter(state, group)) {
                 erasure.discardDecisions(group, ranges);
             }
-            TopologyChangeDriver.awaitWrites(
-                    state, environment.timer(), environment.timeouts().atStart());
+            var _ = TopologyChangeDriver.await(environment.writeBarrier().earlierWrites());
             synchronized (this) {
                 if (!hasLostNothingSince(begun)) {
                     throw new IOException("token ranges have moved again");
@@ -388,20 +389,19 @@ final class AutomaticCleanup {
         return new RangeSet(OwnedRanges.of(state, group, self));
     }
 
-    private synchronized void beginQuietPeriod(Map<String, RangeSet> lost, ClusterState state) {
+    private synchronized void beginQuietPeriod(Map<String, RangeSet> lost) {
         if (stale.isEmpty() && dropped.isEmpty()) {
             return;
         }
-        long writeNanos =
-                TopologyChangeDriver.longestWrite(state, environment.timeouts().atStart())
-                        .toNanos();
-        keepFor(Math.max(QUIET_NANOS, writeNanos), lost, recent);
-        keepFor(writeNanos, lost, written);
-    }
-
-    private void keepFor(long nanos, Map<String, RangeSet> lost, Deque<Map<String, RangeSet>> in) {
-        in.add(lost);
-        environment.timer().after(nanos, () -> release(lost, in));
+        CompletionStage<Void> writes = environment.writeBarrier().earlierWrites();
+        recent.add(lost);
+        written.add(lost);
+        Callbacks.whenComplete(writes, (_, _) -> release(lost, written));
+        environment
+                .timer()
+                .after(
+                        QUIET_NANOS,
+                        () -> Callbacks.whenComplete(writes, (_, _) -> release(lost, recent)));
     }
 
     private synchronized void release(Map<String, RangeSet> lost, Deque<Map<String, RangeSet>> in) {

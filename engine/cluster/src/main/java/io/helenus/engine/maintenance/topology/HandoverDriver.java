@@ -49,11 +49,6 @@ final class HandoverDriver {
     /// How long the whole operation streams at the rate of the latest step; 0 before the first.
     private double measuredSeconds;
 
-    /// The step whose earlier writes will have ended at [#readyAtNanos].
-    private @Nullable Step announced;
-
-    private long readyAtNanos;
-
     /// The step that this driver has opened, until it begins to stream.
     private @Nullable Step unstarted;
 
@@ -96,9 +91,6 @@ final class HandoverDriver {
         return false;
     }
 
-    /// One attempt to stream a step.
-    private record Round(Result result, long nanos, boolean isFirst) {}
-
     /// A node whose operation has to yield, and still has pending replicas for a step; null if there is none.
     private static @Nullable ClusterNode overtaken(ClusterState state, ClusterNode subject) {
         boolean isInGroup = state.operations().isInGroup(subject.hostId());
@@ -116,59 +108,32 @@ final class HandoverDriver {
 
     private boolean stream(ClusterState state, ClusterNode subject, Handover handover, Step step)
             throws IOException {
-        if (!step.equals(announced)) {
-            announce(state, step);
-        }
-        barriers.sleepUntil(readyAtNanos);
-        HandoverPlan plan = new HandoverPlan(state, subject);
-        StreamedLayout layout = StreamedLayout.of(state);
-        long startNanos = barriers.nanoTime();
-        // A repeated round finds rows that have arrived already, so it would overstate the rate.
-        boolean isFirst = step.equals(unstarted);
-        if (isFirst) {
-            unstarted = null;
-        }
-        CompletableFuture<Round> streamed =
-                streaming
-                        .apply(state, subject)
-                        .thenApply(result ->
-                                new Round(result, barriers.nanoTime() - startNanos, isFirst))
-                        .toCompletableFuture();
-        if (handover.isSettling()) {
+        if (handover
+                .isSettling()) { // a driver of release 2.0 opens a step before the last has ended
             endFirstStep(state, subject);
-        }
-        double share = plan.shareOf(step.ranges());
-        if (!handover.remaining().isEmpty() && step.equals(handover.steps().getLast())) {
-            // The next step opens so that its earlier writes have ended when this one has.
-            long expectedNanos = (long) (share * seconds(plan) * NANOS_PER_SECOND);
-            barriers.awaitUntil(
-                    streamed,
-                    startNanos + expectedNanos - barriers.writeNanos(state) - RETRY_NANOS);
-            ClusterState now = cluster.state();
-            if (layout.isStillOf(now) && !streamed.isCompletedExceptionally()) {
-                if (streamed.isDone()) {
-                    measure(await(streamed), share);
-                }
-                open(now, subject, plan);
-            }
-        }
-        Round round = await(streamed);
-        if (round.result() != Result.STREAMED || !layout.isStillOf(cluster.state())) {
             return false;
         }
-        measure(round, share);
+        barriers.drainWrites(state);
+        HandoverPlan plan = new HandoverPlan(state, subject);
+        StreamedLayout layout = StreamedLayout.of(state);
+        // A repeated round finds rows that have arrived already, so it would overstate the rate.
+        boolean isFirstRound = step.equals(unstarted);
+        unstarted = null;
+        long startNanos = barriers.nanoTime();
+        Result result = await(streaming.apply(state, subject));
+        if (result != Result.STREAMED || !layout.isStillOf(cluster.state())) {
+            return false;
+        }
+        double share = plan.shareOf(step.ranges());
+        if (share > 0 && isFirstRound) {
+            measuredSeconds = (barriers.nanoTime() - startNanos) / NANOS_PER_SECOND / share;
+        }
         if (handover.isLast(step)) {
             Handover now = cluster.state().handoverOf(subject);
             return now != null && !now.isSettling();
         }
         switchReads(state, subject, layout, plan.handedOver() + share);
         return false;
-    }
-
-    private void measure(Round round, double share) {
-        if (share > 0 && round.result() == Result.STREAMED && round.isFirst()) {
-            measuredSeconds = round.nanos() / NANOS_PER_SECOND / share;
-        }
     }
 
     private double seconds(HandoverPlan plan) {
@@ -193,15 +158,7 @@ final class HandoverDriver {
                         now -> now.streamsAs(state) && handover.equals(now.handoverOf(subject)));
         if (opened != null) {
             unstarted = Objects.requireNonNull(opened.handoverOf(subject)).steps().getLast();
-            announce(opened, unstarted);
         }
-    }
-
-    /// Starts the wait for the writes that bypass a step's pending replicas.
-    private void announce(ClusterState state, Step step) throws IOException {
-        barriers.follow(state);
-        announced = step;
-        readyAtNanos = barriers.nanoTime() + barriers.writeNanos(state);
     }
 
     private ToDoubleFunction<Member> loads(ClusterState state, HandoverPlan plan)

@@ -36,7 +36,7 @@ public record StepPolicy(
     static final StepPolicy SINGLE_STEP =
             new StepPolicy(1, _ -> null, () -> 0, _ -> CompletableFuture.completedStage(Map.of()));
 
-    /// A shorter step would end before the writes from before the next one have, and streaming would stand still.
+    /// Streaming stands still between two steps, for three log entries and two write barriers.
     private static final double STEP_SECONDS_MIN = 4;
 
     private static final double FIRST_STEP_PART = 0.25;

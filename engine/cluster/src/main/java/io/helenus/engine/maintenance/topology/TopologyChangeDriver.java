@@ -6,16 +6,13 @@ import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.InvalidTransformationException;
 import io.helenus.engine.cluster.StagedChange;
 import io.helenus.engine.cluster.agreement.Outcome;
+import io.helenus.engine.cluster.barrier.WriteBarrier;
 import io.helenus.engine.cluster.messaging.Timer;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.cluster.metadata.EpochFence;
-import io.helenus.engine.cluster.placement.RequestTimeouts;
 import io.helenus.engine.error.Callbacks;
-import io.helenus.engine.schema.KeyspaceSchema;
-import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.util.clock.MonotonicClock;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CancellationException;
@@ -34,7 +31,6 @@ public final class TopologyChangeDriver {
     private static final long FOLLOW_NANOS = TimeUnit.SECONDS.toNanos(5);
     private static final long FENCE_AFTER_NANOS = TimeUnit.SECONDS.toNanos(30);
     private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(2);
-    private static final long DELIVERY_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     /// Does the work between the entries in the log.
     public interface Mover {
@@ -54,25 +50,24 @@ public final class TopologyChangeDriver {
 
     private final ClusterMetadata cluster;
     private final EpochFence fence;
+    private final WriteBarrier barrier;
     private final Predicate<ClusterNode> isUp;
     private final Timer timer;
     private final MonotonicClock nanoTime;
-    private final RequestTimeouts timeouts;
 
-    /// @param timeouts of requests, after which none is under way any more
     public TopologyChangeDriver(
             ClusterMetadata cluster,
             EpochFence fence,
+            WriteBarrier barrier,
             Predicate<ClusterNode> isUp,
             Timer timer,
-            MonotonicClock nanoTime,
-            RequestTimeouts timeouts) {
+            MonotonicClock nanoTime) {
         this.cluster = cluster;
         this.fence = fence;
+        this.barrier = barrier;
         this.isUp = isUp;
         this.timer = timer;
         this.nanoTime = nanoTime;
-        this.timeouts = timeouts;
     }
 
     /// @param patienceNanos for which it is tried again without a majority
@@ -152,8 +147,16 @@ public final class TopologyChangeDriver {
 
     /// Blocks until all live nodes go by a state, and no write is under way that does not.
     public void drainWrites(ClusterState state) throws IOException {
-        follow(state);
-        awaitWrites(state, timer, timeouts);
+        List<ClusterNode> followed;
+        do { // a node that comes up meanwhile may be behind
+            followed = liveNodes(state);
+            follow(state);
+            var _ = await(barrier.earlierWrites());
+        } while (!followed.containsAll(liveNodes(state)));
+    }
+
+    private List<ClusterNode> liveNodes(ClusterState state) {
+        return state.nodes().values().stream().filter(isUp).toList();
     }
 
     /// Blocks until all live nodes go by a state, and their earlier requests have arrived.
@@ -185,11 +188,6 @@ public final class TopologyChangeDriver {
         return nanoTime.getAsLong();
     }
 
-    /// How long a write can take.
-    long writeNanos(ClusterState state) {
-        return longestWrite(state, timeouts).toNanos();
-    }
-
     boolean isUp(ClusterNode node) {
         return isUp.test(node);
     }
@@ -218,12 +216,12 @@ public final class TopologyChangeDriver {
     /// again. Only availability depends on this.
     private void awaitDelivery(ClusterState state) throws IOException {
         if (state.hasUserTables()) {
-            sleep(timer, DELIVERY_NANOS);
+            var _ = await(barrier.earlierRequests());
         }
     }
 
     /// Waits until each live node has applied a state, or is fenced until it has.
-    void follow(ClusterState state) throws IOException {
+    private void follow(ClusterState state) throws IOException {
         long epoch = state.epoch();
         long fenceAtNanos = nanoTime.getAsLong() + FENCE_AFTER_NANOS;
         while (true) {
@@ -261,30 +259,11 @@ public final class TopologyChangeDriver {
         return unfenced;
     }
 
-    /// Blocks until every write that has begun has ended.
-    static void awaitWrites(ClusterState state, Timer timer, RequestTimeouts timeouts)
-            throws IOException {
-        sleep(timer, longestWrite(state, timeouts).toNanos());
-    }
-
     /// Blocks until the timer fires or the thread is interrupted.
     public static void sleep(Timer timer, long nanos) throws IOException {
         CompletableFuture<Void> over = new CompletableFuture<>();
         timer.after(nanos, () -> over.complete(null));
         var _ = await(over);
-    }
-
-    /// A conditional write is decided first.
-    static Duration longestWrite(ClusterState state, RequestTimeouts timeouts) {
-        Duration longest = timeouts.conditional().plus(timeouts.write());
-        for (KeyspaceSchema keyspace : state.schema().keyspaces().values()) {
-            boolean hasCounters =
-                    keyspace.tables().values().stream().anyMatch(TableSchema::isCounter);
-            if (hasCounters && timeouts.counterWrite().compareTo(longest) > 0) {
-                longest = timeouts.counterWrite();
-            }
-        }
-        return longest;
     }
 
     /// Blocks until a stage has ended or the thread is interrupted.

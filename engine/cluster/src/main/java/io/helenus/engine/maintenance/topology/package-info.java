@@ -35,9 +35,8 @@
 ///
 /// 1. The node registers its tokens and becomes `JOINING`. It is now a *pending replica* of its ranges: it receives
 ///    writes, while reads still go to the old replicas.
-/// 2. It waits until all live nodes have applied that entry, and then for as long as a write can take (the LWT
-///    timeout plus the write timeout, or the counter timeout if that is longer and there are counters), so that no write
-///    with the old replica set is still in flight.
+/// 2. It waits until all live nodes have applied that entry, and then at the [write barrier][io.helenus.engine.cluster.barrier], so
+///    that no write with the old replica set is still in flight.
 /// 3. `RangeStreamer` fetches the ranges as SSTables. Client writes may interleave in any order. After a restart it
 ///    compares the ranges that it has received, and fetches the rest.
 /// 4. After an fsync the node becomes `ARRIVED`: reads go to it, and writes still go to the old replicas too.
@@ -61,11 +60,10 @@
 /// | entry | reads of the step's ranges go to | writes also go to | the next entry waits for |
 /// |---|---|---|---|
 /// | open | the old replicas | the new replicas | all live nodes, the earlier writes, then streaming and its fsync |
-/// | switch | the new replicas | the old replicas | all live nodes |
+/// | switch | the new replicas | the old replicas | all live nodes, and the earlier requests |
 /// | end | the new replicas | | nothing; the old replicas clean up |
 ///
-/// The next step opens about a write timeout before the current one is expected to have streamed, so the wait for earlier writes
-/// costs no time. The switch and the end of the last step are the entries that change the node's state. A crash repeats at most the
+/// The next step opens when the current one has ended. The switch and the end of the last step are the entries that change the node's state. A crash repeats at most the
 /// step in progress. A paused operation keeps its step and stops streaming; it repeats that step when it is resumed.
 ///
 /// The duration is estimated at the configured rate, or 500 MiB/s, and then measured. A step takes ranges from the source with the
@@ -135,7 +133,8 @@
 /// - Streaming starts when all nodes write to the pending replicas and every earlier write has ended. A live node that
 ///   has not applied a step after 30 s must acknowledge an [io.helenus.engine.cluster.metadata.EpochFence] instead.
 /// - A node that was down meanwhile may return with the old ring. So a source acknowledges no write or Paxos request from an
-///   earlier epoch once streaming from it begins.
+///   earlier epoch once streaming from it begins. A write carries the epoch in which it has chosen its replicas, if these have
+///   changed since.
 /// - The number of replicas that lack a write never grows. A new replica streams from the replica that it replaces or, if
 ///   there is none, from a set of replicas that overlaps every quorum.
 /// - A replication change leaves dead nodes out only if the others overlap every old quorum; see `ReplicationPlan`.

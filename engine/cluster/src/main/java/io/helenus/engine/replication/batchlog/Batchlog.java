@@ -29,6 +29,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -53,7 +54,7 @@ public final class Batchlog {
     private final StorageEngine storage;
     private final ReplicaWriter writes;
     private final ReplayWriter late;
-    private final long patienceNanos;
+    private final LongSupplier patienceNanos;
     private final MonotonicClock nanoTime;
     private final Executor executor;
 
@@ -78,7 +79,7 @@ public final class Batchlog {
             StorageEngine storage,
             ReplicaWriter writes,
             ReplayWriter late,
-            long patienceNanos,
+            LongSupplier patienceNanos,
             MonotonicClock nanoTime,
             Executor executor) {
         this.storage = storage;
@@ -179,7 +180,7 @@ public final class Batchlog {
 
     /// When the coordinator of a batch that comes now has had time for it, and to say so.
     private long dueNanos() {
-        return nanoTime.getAsLong() + (isLeaving ? 0 : patienceNanos);
+        return nanoTime.getAsLong() + (isLeaving ? 0 : patienceNanos.getAsLong());
     }
 
     /// Writes all batches from now on, as this node is about to leave its cluster.

@@ -71,6 +71,7 @@ public final class HintSender {
         if (isLeaving) { // this node's copy is about to be gone
             left = WritePayload.with(Durability.DURABLE, left);
         }
+        long epoch = calls.messageEpoch();
         ReplicaNode node = replicas.node(host);
         if (isLeaving
                 && node != null
@@ -87,7 +88,7 @@ public final class HintSender {
         } else if (isLeaving && !node.isUp()) {
             forward(node, left, begunMillis, answer);
         } else {
-            send(node, left, begunMillis, answer);
+            send(node, left, begunMillis, epoch, answer);
         }
     }
 
@@ -127,11 +128,17 @@ public final class HintSender {
         }
     }
 
-    private void send(ReplicaNode node, ByteBuffer payload, long begunMillis, Hints.Answer answer) {
+    private void send(
+            ReplicaNode node,
+            ByteBuffer payload,
+            long begunMillis,
+            long chosenEpoch,
+            Hints.Answer answer) {
         long ageMicros = wallMicros.getAsLong() - TimeUnit.MILLISECONDS.toMicros(begunMillis);
-        calls.write(
+        calls.writeAlone(
                 node,
                 WritePayload.late(payload.duplicate(), ageMicros),
+                chosenEpoch,
                 calls.timeouts().write().toNanos(),
                 ResponseHandler.of(
                         _ -> answer.taken(),

@@ -174,6 +174,11 @@ public final class CommitRound implements WriteRound.Listener, WriteCallback {
         }
 
         @Override
+        public long epochMax() {
+            return write.epochMax();
+        }
+
+        @Override
         public void isLate() {
             if (!isSent.getAndSet(true)) {
                 write.include(replica, false);

@@ -21,6 +21,7 @@ import io.helenus.sstable.model.ByteWriter;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Saves the round trip of a commit where two acceptors are a quorum. Once its own acceptor has fsynced the proposal, the proposer
@@ -41,6 +42,7 @@ public final class EarlyCommit implements ResponseHandler {
     private static final int MESSAGE_AT = Ballot.BYTES + Integer.BYTES;
 
     private final ReplicaClient calls;
+    private final LongSupplier epochMax;
     private final Ballot ballot;
     private final byte[] message;
     private final byte[] commit;
@@ -48,9 +50,16 @@ public final class EarlyCommit implements ResponseHandler {
     private @Nullable ReplicaNode recipient; // guarded by this
     private boolean hasBegun; // likewise
 
+    /// @param epochMax see [io.helenus.engine.cluster.placement.TableReplicas#lastEpochOf]
     /// @param ballot none if the message is the proposal
-    EarlyCommit(ReplicaClient calls, Ballot ballot, byte[] message, byte[] commit) {
+    EarlyCommit(
+            ReplicaClient calls,
+            LongSupplier epochMax,
+            Ballot ballot,
+            byte[] message,
+            byte[] commit) {
         this.calls = calls;
+        this.epochMax = epochMax;
         this.ballot = ballot;
         this.message = message;
         this.commit = commit;
@@ -84,6 +93,11 @@ public final class EarlyCommit implements ResponseHandler {
         }
         ResponseHandler handler =
                 new ResponseHandler() {
+                    @Override
+                    public long epochMax() {
+                        return round.epochMax();
+                    }
+
                     @Override
                     public void onResponse(Endpoint from, Message response) {
                         isApplied.complete(PaxosMessage.isGranted(response.payload()));
@@ -127,6 +141,11 @@ public final class EarlyCommit implements ResponseHandler {
             round.beginWithout(to);
             Callbacks.whenComplete(isApplied, (applied, _) -> round.include(to, applied));
         }
+    }
+
+    @Override
+    public long epochMax() {
+        return epochMax.getAsLong();
     }
 
     @Override

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.function.BiPredicate;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Sends one prepare or propose request to a quorum of replicas, nearest first. The other replicas are contacted only
@@ -43,6 +44,7 @@ final class PaxosRound
     private static final int OTHERS_WAIT_DIVISOR = 4;
 
     private final ReplicaClient calls;
+    private LongSupplier epochMax = () -> Long.MAX_VALUE; // set before it begins
     private final PaxosAcceptor here;
     private final byte[] question;
     private final int required;
@@ -258,6 +260,16 @@ final class PaxosRound
         return false;
     }
 
+    /// @param lastEpoch see [io.helenus.engine.cluster.placement.TableReplicas#lastEpochOf]
+    void limitEpochTo(LongSupplier lastEpoch) {
+        epochMax = lastEpoch;
+    }
+
+    @Override
+    public long epochMax() {
+        return epochMax.getAsLong();
+    }
+
     /// Asks nobody any more.
     void end() {
         if (watch != null) {
@@ -302,7 +314,11 @@ final class PaxosRound
 
     @Override
     public void responded(ByteWriter answer) {
-        take(null, answer.toArray());
+        if (calls.isOutdated(epochMax())) {
+            silent(null, null);
+        } else {
+            take(null, answer.toArray());
+        }
     }
 
     private void take(@Nullable Endpoint from, byte[] bytes) {

@@ -307,7 +307,7 @@ public final class RegisterRequest {
         return required;
     }
 
-    /// Each operation chooses its replicas anew and takes no longer than an LWT, which a topology change waits for.
+    /// Each operation chooses its replicas anew and takes no longer than an LWT.
     @SuppressWarnings("ReferenceEquality") // each ring has its own replica sets
     private void begin(
             long ownPriority,
@@ -412,7 +412,7 @@ public final class RegisterRequest {
     }
 
     private PaxosRound send(byte[] request, boolean isProposal) {
-        PaxosRound round = rounds.round(request, required, isProposal);
+        PaxosRound round = rounds.round(request, replicas, required, isProposal);
         if (seeksOwner && update == null && !isPeek) {
             round.seekOwner();
         }

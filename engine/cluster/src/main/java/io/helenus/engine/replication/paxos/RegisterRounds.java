@@ -59,12 +59,17 @@ record RegisterRounds(
         return header(priority, 0, Ballot.NONE).prepare(Ballot.NONE, null);
     }
 
-    PaxosRound round(byte[] request, int required, boolean isProposal) {
+    /// @param replicas null if this node is alone
+    PaxosRound round(
+            byte[] request, @Nullable ReplicaSet replicas, int required, boolean isProposal) {
         PaxosRequests paxos = session.paxos();
         Runnable wake = session.waiter()::wake;
         PaxosRound round =
                 new PaxosRound(paxos.calls(), paxos.server(), request, required, isProposal, wake);
         round.findDivergenceWith(this::hasDiverged);
+        if (replicas != null) {
+            round.limitEpochTo(() -> placement.lastEpochOf(replicas));
+        }
         return round;
     }
 
@@ -99,6 +104,7 @@ record RegisterRounds(
     EarlyCommit earlyCommit(Proposal proposal, ReplicaSet replicas) {
         return new EarlyCommit(
                 session.paxos().calls(),
+                () -> placement.lastEpochOf(replicas),
                 proposal.ballot(),
                 peek(RegisterRequest.NO_PRIORITY),
                 PaxosCommit.payload(key, table, proposal, replicas));
@@ -117,6 +123,7 @@ record RegisterRounds(
     EarlyCommit carriedCommit(byte[] request, Proposal proposal, ReplicaSet replicas) {
         return new EarlyCommit(
                 session.paxos().calls(),
+                () -> placement.lastEpochOf(replicas),
                 Ballot.NONE,
                 request,
                 PaxosCommit.payload(key, table, proposal, replicas));

@@ -1,5 +1,6 @@
 package io.helenus.engine.replication.paxos;
 
+import io.helenus.engine.cluster.barrier.WritesInFlight;
 import io.helenus.engine.replication.request.ResponseWaiter;
 import java.util.List;
 import java.util.function.BiPredicate;
@@ -78,6 +79,15 @@ public final class RegisterSession {
 
     /// Returns when all requests have an outcome. An exception of an update function passes through.
     public void await(List<RegisterRequest> requests) {
+        WritesInFlight.Ticket ticket = paxos.calls().admission().writesInFlight().begin();
+        try {
+            advance(requests);
+        } finally {
+            ticket.end();
+        }
+    }
+
+    private void advance(List<RegisterRequest> requests) {
         while (true) {
             boolean isOver = true;
             for (RegisterRequest request : requests) {

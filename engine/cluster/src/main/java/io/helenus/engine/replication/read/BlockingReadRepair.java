@@ -1,5 +1,6 @@
 package io.helenus.engine.replication.read;
 
+import io.helenus.engine.cluster.barrier.WritesInFlight;
 import io.helenus.engine.cluster.placement.ReplicaNode;
 import io.helenus.engine.cluster.placement.ReplicaSet;
 import io.helenus.engine.cluster.placement.ReplicatedTable;
@@ -10,10 +11,14 @@ import io.helenus.engine.replication.request.ReplicaClient;
 import io.helenus.engine.replication.request.RequestDeadline;
 import io.helenus.engine.replication.request.ResponseWaiter;
 import io.helenus.engine.replication.request.SpeculativeRetryTimer;
+import io.helenus.engine.storage.mutation.MutationReader;
+import io.helenus.sstable.model.ByteWriter;
+import io.helenus.sstable.model.RowKeys;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -56,6 +61,22 @@ final class BlockingReadRepair implements SpeculativeRetryTimer.Retryable {
     /// @param responded the replicas whose responses were merged
     void repair(
             List<ReplicaDiff.Missing> missing, ReplicaSet replicas, List<ReplicaNode> responded) {
+        WritesInFlight.Ticket ticket = calls.admission().writesInFlight().begin();
+        try {
+            addShares(missing, replicas, responded);
+            addNewReplicas(missing, replicas);
+            shares.forEach(Share::begin);
+            awaitShares();
+        } finally {
+            ticket.end();
+        }
+        if (stored() < required) {
+            throw notRepaired();
+        }
+    }
+
+    private void addShares(
+            List<ReplicaDiff.Missing> missing, ReplicaSet replicas, List<ReplicaNode> responded) {
         required = Math.min(responded.size(), table.replicas().required(level));
         for (ReplicaNode replica : responded) {
             List<ReplicaDiff.Missing> own =
@@ -71,11 +92,32 @@ final class BlockingReadRepair implements SpeculativeRetryTimer.Retryable {
                 substitutes.add(replicas.get(i));
             }
         }
-        shares.forEach(Share::begin);
-        awaitShares();
-        if (stored() < required) {
-            throw notRepaired();
+    }
+
+    /// Adds the nodes that have become replicas since the read began. The write barrier has not waited for the read.
+    private void addNewReplicas(List<ReplicaDiff.Missing> missing, ReplicaSet read) {
+        if (table.replicas().lastEpochOf(read) == Long.MAX_VALUE) {
+            return;
         }
+        Map<ReplicaNode, List<ReplicaDiff.Missing>> added = new LinkedHashMap<>();
+        for (ReplicaDiff.Missing each : missing) {
+            ByteWriter mutation = each.mutation();
+            int at = MutationReader.partitionOffset(mutation.array(), 0, mutation.length());
+            ReplicaSet now = table.replicas().of(RowKeys.token(mutation.array(), at));
+            for (int i = 0; i < now.writes(); i++) {
+                ReplicaNode node = now.write(i);
+                if (node.isUp()
+                        && IntStream.range(0, read.writes())
+                                .mapToObj(read::write)
+                                .noneMatch(node::equals)) {
+                    added.computeIfAbsent(node, _ -> new ArrayList<>()).add(each);
+                }
+            }
+        }
+        added.forEach((node, own) -> {
+            shares.add(new Share(node, own));
+            required += node.countsFor(level) ? 1 : 0;
+        });
     }
 
     /// Waits for all shares while they are prompt, and after that only for as many as are required. A share whose replica

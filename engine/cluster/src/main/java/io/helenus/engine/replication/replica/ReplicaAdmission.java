@@ -1,5 +1,6 @@
 package io.helenus.engine.replication.replica;
 
+import io.helenus.engine.cluster.barrier.WritesInFlight;
 import io.helenus.engine.cluster.messaging.LogLimiter;
 import io.helenus.engine.cluster.messaging.Timer;
 import io.helenus.engine.cluster.placement.ClusterEpochs;
@@ -30,6 +31,7 @@ public final class ReplicaAdmission {
     private static final int OTHER_SHARE = 4;
 
     private final StorageEngine storage;
+    private final WritesInFlight inFlight;
     private final MonotonicClock nanoTime;
     private final Timer timer;
     private final LogLimiter logged;
@@ -39,7 +41,12 @@ public final class ReplicaAdmission {
     private final EpochWaitQueue epochQueue;
 
     public ReplicaAdmission(
-            StorageEngine storage, ClusterEpochs epochs, MonotonicClock nanoTime, Timer timer) {
+            StorageEngine storage,
+            ClusterEpochs epochs,
+            WritesInFlight inFlight,
+            MonotonicClock nanoTime,
+            Timer timer) {
+        this.inFlight = inFlight;
         this.storage = storage;
         this.nanoTime = nanoTime;
         this.timer = timer;
@@ -55,7 +62,12 @@ public final class ReplicaAdmission {
 
     /// Admits a mutation, a hint, a counter increment, a batchlog entry or a Paxos request.
     public void write(ReplicaTask task) {
+        task.ticket = inFlight.begin();
         writes.run(task);
+    }
+
+    public WritesInFlight writesInFlight() {
+        return inFlight;
     }
 
     /// Whether another coordinator waits for a write that this node leads.

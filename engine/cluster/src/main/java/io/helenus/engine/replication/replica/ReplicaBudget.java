@@ -62,6 +62,7 @@ public final class ReplicaBudget {
         long used = bytes.reserved() < limit ? 0 : bytes.used();
         if (used > 0 && used >= limit) {
             logRejection(task.origin(), used);
+            task.endTicket();
             task.rejected();
             return;
         }
@@ -125,7 +126,7 @@ public final class ReplicaBudget {
             }
         }
 
-        /// A result that comes after the deadline is a timeout even if no scan has seen it yet: topology changes rely on no
+        /// A result that comes after the deadline is a timeout even if no scan has seen it yet: the write barrier relies on no
         /// write being acknowledged after its deadline.
         ///
         /// @return whether the task has finished in time

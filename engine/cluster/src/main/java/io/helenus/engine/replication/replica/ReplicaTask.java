@@ -1,5 +1,6 @@
 package io.helenus.engine.replication.replica;
 
+import io.helenus.engine.cluster.barrier.WritesInFlight;
 import org.jspecify.annotations.Nullable;
 
 /// One request that this node serves as a replica, for another coordinator or for its own. [ReplicaBudget#run] starts it.
@@ -19,6 +20,9 @@ public abstract class ReplicaTask {
 
     /// Written under the budget's lock.
     volatile boolean isTimedOut;
+
+    /// Counts a write from before [#start] until it has finished or is rejected.
+    WritesInFlight.@Nullable Ticket ticket;
 
     // The budget's list, guarded by its lock.
     @Nullable ReplicaTask previous;
@@ -63,6 +67,12 @@ public abstract class ReplicaTask {
         return isFinished;
     }
 
+    final void endTicket() {
+        if (ticket != null) {
+            ticket.end();
+        }
+    }
+
     /// Releases the task's bytes. Any thread, one at a time.
     ///
     /// @return false if the task has timed out or finished before: the result must not be reported
@@ -72,6 +82,7 @@ public abstract class ReplicaTask {
         }
         // The budget sets its field and then reads isFinished, so at least one side sees the other.
         isFinished = true;
+        endTicket();
         ReplicaBudget.WaitingTasks charged = budget;
         return charged == null || charged.release(this);
     }

@@ -1,5 +1,7 @@
 package io.helenus.engine.replication.request;
 
+import io.helenus.engine.cluster.barrier.WriteBarrier;
+import io.helenus.engine.cluster.barrier.WritesInFlight;
 import io.helenus.engine.cluster.clock.ClockGuard;
 import io.helenus.engine.cluster.fairness.ServiceLevelScheduler;
 import io.helenus.engine.cluster.messaging.Messenger;
@@ -33,6 +35,7 @@ import java.util.function.Predicate;
 /// @param replicas the replica placement of all keyspaces
 /// @param epochs the metadata epoch that this node has reached
 /// @param missed stores hints
+/// @param writeBarrier counts the writes in flight, and has their timeouts
 /// @param queued runs writes that had to wait for others; it may wait for disks and other
 ///     nodes
 /// @param readers runs replica reads that need the disk
@@ -48,12 +51,20 @@ public record CoordinatorEnvironment(
         TableCatalog tables,
         ClusterEpochs epochs,
         HintSink missed,
-        NodeTimeouts timeouts,
+        WriteBarrier writeBarrier,
         Executor queued,
         Executor readers,
         ServiceLevelScheduler scheduler,
         BackgroundTasks tasks)
         implements Timing.Source {
+
+    public NodeTimeouts timeouts() {
+        return writeBarrier.timeouts();
+    }
+
+    public WritesInFlight writesInFlight() {
+        return writeBarrier.writes();
+    }
 
     public RequestDeadline.Factory deadlines() {
         return (nanos, error) ->
@@ -84,6 +95,6 @@ public record CoordinatorEnvironment(
     /// @param timeout selects the longest wait for one of them from the timeouts in force
     public PartitionLocks newLocks(Function<RequestTimeouts, Duration> timeout) {
         return new PartitionLocks(
-                queued, timer(), nanoTime(), () -> timeout.apply(timeouts.current()).toNanos());
+                queued, timer(), nanoTime(), () -> timeout.apply(timeouts().current()).toNanos());
     }
 }

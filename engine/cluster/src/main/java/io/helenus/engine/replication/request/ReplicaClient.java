@@ -1,5 +1,6 @@
 package io.helenus.engine.replication.request;
 
+import io.helenus.engine.cluster.barrier.WritesInFlight;
 import io.helenus.engine.cluster.messaging.ForwardedRequest;
 import io.helenus.engine.cluster.messaging.LogLimiter;
 import io.helenus.engine.cluster.messaging.Message;
@@ -181,6 +182,17 @@ public final class ReplicaClient {
         return epochs.epoch();
     }
 
+    /// The epoch that this node's requests carry, which may be the one that it is applying.
+    public long messageEpoch() {
+        return messenger.epoch();
+    }
+
+    /// Whether this node, as a replica, must not acknowledge a write whose replicas were chosen up to an epoch. It has begun to
+    /// stream to a replica that the write bypasses.
+    public boolean isOutdated(long chosenEpoch) {
+        return chosenEpoch != Long.MAX_VALUE && chosenEpoch < epochs.oldestAcknowledged();
+    }
+
     /// Reads from the local replica, with the same timeout as from another one.
     public void readLocally(ReadRequest read, ReplicaReader.Requester requester) {
         readLocally(read, admission.nanoTime() + timeoutNanos(read), requester);
@@ -242,9 +254,34 @@ public final class ReplicaClient {
         return writes;
     }
 
-    public void write(
-            ReplicaNode to, ByteBuffer payload, long timeoutNanos, ResponseHandler handler) {
-        request(to.endpoint(), Verb.WRITE, payload, timeoutNanos, handler);
+    /// Sends a write that is not part of a round, and counts it as in flight until its handler has run.
+    ///
+    /// @param chosenEpoch the [#messageEpoch] from before its replica was chosen
+    public void writeAlone(
+            ReplicaNode to,
+            ByteBuffer payload,
+            long chosenEpoch,
+            long timeoutNanos,
+            ResponseHandler handler) {
+        WritesInFlight.Ticket ticket = admission.writesInFlight().begin();
+        ResponseHandler counted = new CountedWrite(ticket, chosenEpoch, handler);
+        request(to.endpoint(), Verb.WRITE, payload, timeoutNanos, counted);
+    }
+
+    private record CountedWrite(
+            WritesInFlight.Ticket ticket, long epochMax, ResponseHandler handler)
+            implements ResponseHandler {
+        @Override
+        public void onResponse(Endpoint from, Message response) {
+            handler.onResponse(from, response);
+            ticket.end();
+        }
+
+        @Override
+        public void onFailure(Endpoint from, RequestFailure failure) {
+            handler.onFailure(from, failure);
+            ticket.end();
+        }
     }
 
     /// Sends a write whose origin decides its priority on the replica.
@@ -255,10 +292,15 @@ public final class ReplicaClient {
             long timeoutNanos,
             ResponseHandler handler) {
         if (origin == WriteOrigin.CLIENT) {
-            write(to, payload, timeoutNanos, sampled(to, payload, handler));
+            request(
+                    to.endpoint(),
+                    Verb.WRITE,
+                    payload,
+                    timeoutNanos,
+                    sampled(to, payload, handler));
         } else {
             ByteBuffer marked = WritePayload.withOrigin(payload, origin.code());
-            write(to, marked, timeoutNanos, handler);
+            request(to.endpoint(), Verb.WRITE, marked, timeoutNanos, handler);
         }
     }
 

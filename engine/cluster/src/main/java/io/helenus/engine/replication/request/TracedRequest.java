@@ -24,6 +24,11 @@ record TracedRequest(Trace trace, Verb verb, long askedNanos, ResponseHandler ha
     }
 
     @Override
+    public long epochMax() {
+        return handler.epochMax();
+    }
+
+    @Override
     public void onResponse(Endpoint from, Message response) {
         TraceEvents.Response answer;
         try {

@@ -96,16 +96,7 @@ public final class DurabilityBarrier {
     ///
     /// @return the failures
     CompletionStage<List<ReplicaSyncException>> syncClusterAfterWrites() {
-        if (environment.replicas().others().isEmpty()) {
-            return syncCluster(); // no write is in flight to another node
-        }
-        CompletableFuture<Void> timedOut = new CompletableFuture<>();
-        environment
-                .timer()
-                .after(
-                        environment.timeouts().atStart().write().toNanos(),
-                        () -> timedOut.complete(null));
-        return timedOut.thenCompose(_ -> syncCluster());
+        return environment.writeBarrier().earlierWrites().thenCompose(_ -> syncCluster());
     }
 
     /// Makes this node and all live ones fsync.

@@ -1,5 +1,6 @@
 package io.helenus.engine.replication.transaction;
 
+import io.helenus.engine.cluster.barrier.WritesInFlight;
 import io.helenus.engine.cluster.fairness.ScheduledLevel;
 import io.helenus.engine.cluster.placement.ReplicatedTable;
 import io.helenus.engine.replication.paxos.LocalQueue;
@@ -186,13 +187,15 @@ final class StatementRunner {
         LocalQueue<SerialStatement>.Ticket ticket = queue.tryStart(statement.home(), statement);
         if (ticket != null) {
             statement.shouldForward = () -> forwarding.shouldForward(plan);
-            steps.running = new Running(plan, new Execution(services, plan, ticket));
+            Execution execution = new Execution(services, plan, ticket);
+            steps.running =
+                    new Running(plan, execution, services.environment().writesInFlight().begin());
             steps.run();
         }
         return ticket != null;
     }
 
-    private record Running(AttemptPlan plan, Execution execution) {}
+    private record Running(AttemptPlan plan, Execution execution, WritesInFlight.Ticket inFlight) {}
 
     /// Continues an execution after each round on its event loop, and on a thread once it has to wait for anything else.
     private final class OnLoop implements Runnable {
@@ -243,6 +246,8 @@ final class StatementRunner {
             } catch (RuntimeException e) {
                 caller.failed(StatementErrors.forClient(services, lwt.plan(), e));
                 return;
+            } finally {
+                lwt.inFlight().end();
             }
             caller.done(result);
         }

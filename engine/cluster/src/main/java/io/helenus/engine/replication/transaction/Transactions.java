@@ -1,5 +1,6 @@
 package io.helenus.engine.replication.transaction;
 
+import io.helenus.engine.cluster.barrier.WritesInFlight;
 import io.helenus.engine.cluster.clock.WriteClock;
 import io.helenus.engine.cluster.messaging.Verb;
 import io.helenus.engine.cluster.placement.ReplicatedTable;
@@ -157,6 +158,15 @@ public final class Transactions implements AutoCloseable {
     ///     has not and never will, unless its write type is `SIMPLE`
     /// @throws Scopes.ChangedException if it has to be bound again, and can then be repeated at once
     public TransactionResult execute(Transaction transaction) {
+        WritesInFlight.Ticket ticket = services.environment().writesInFlight().begin();
+        try {
+            return executeCounted(transaction);
+        } finally {
+            ticket.end();
+        }
+    }
+
+    private TransactionResult executeCounted(Transaction transaction) {
         SerialStatement statement = new SerialStatement(transaction);
         RegisterSession session =
                 services.sessions().open(setDeadline(statement, RequestDeadline.current()));

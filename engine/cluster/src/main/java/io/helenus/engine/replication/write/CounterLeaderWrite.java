@@ -27,7 +27,7 @@ final class CounterLeaderWrite extends LocalReplicaWrite {
         boolean isInTime = finish();
         round.writeToRemoteReplicas(round.nanosLeft());
         if (isInTime) {
-            round.onAcknowledged(self);
+            round.onAppliedLocally(self);
         } else {
             round.onMissed(self, null);
         }

@@ -50,7 +50,7 @@ sealed class LocalReplicaWrite extends ReplicaTask implements WriteCallback
     @Override
     public void applied() {
         if (finish()) {
-            round.onAcknowledged(self);
+            round.onAppliedLocally(self);
         }
     }
 

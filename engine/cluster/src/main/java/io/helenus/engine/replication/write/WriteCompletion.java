@@ -1,5 +1,6 @@
 package io.helenus.engine.replication.write;
 
+import io.helenus.engine.cluster.barrier.WritesInFlight;
 import io.helenus.engine.cluster.placement.ReplicaNode;
 import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.error.CqlException;
@@ -16,7 +17,8 @@ public abstract class WriteCompletion implements WriteCallback {
     private final ConsistencyLevel consistency;
     private final WriteType type;
     private @Nullable ClientErrors failures; // set before the write begins
-    private @Nullable Turn turn;
+    private @Nullable Turn turn; // likewise
+    private WritesInFlight.@Nullable Ticket ticket; // likewise
     private volatile @Nullable BooleanSupplier expiry;
 
     protected WriteCompletion(ConsistencyLevel consistency, WriteType type) {
@@ -33,6 +35,34 @@ public abstract class WriteCompletion implements WriteCallback {
     public WriteCompletion in(Turn held) {
         turn = held;
         return this;
+    }
+
+    /// Starts a write of which this is the completion, and counts it as in flight until it has an outcome.
+    ///
+    /// @param write returns whether it is done; otherwise it calls this completion later
+    /// @return that result
+    public final boolean counted(WritesInFlight writes, BooleanSupplier write) {
+        if (ticket != null) { // a further step of the same write
+            return write.getAsBoolean();
+        }
+        ticket = writes.begin();
+        boolean isDone = true;
+        try {
+            isDone = write.getAsBoolean();
+            return isDone;
+        } finally {
+            if (isDone) {
+                endTicket();
+            }
+        }
+    }
+
+    private void endTicket() {
+        WritesInFlight.Ticket held = ticket;
+        if (held != null) {
+            ticket = null;
+            held.end();
+        }
     }
 
     /// Gives the write a deadline. After it, a write that has not begun is dropped, and one that is applied is reported as
@@ -93,12 +123,14 @@ public abstract class WriteCompletion implements WriteCallback {
             failed(RequestDroppedException.expired());
             return;
         }
+        endTicket();
         endTurn();
         written();
     }
 
     @Override
     public final void failed(Throwable failure) {
+        endTicket();
         endTurn();
         if (failure instanceof CqlException known) {
             notWritten(known);

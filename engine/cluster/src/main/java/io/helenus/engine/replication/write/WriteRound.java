@@ -1,5 +1,6 @@
 package io.helenus.engine.replication.write;
 
+import io.helenus.engine.cluster.barrier.WritesInFlight;
 import io.helenus.engine.cluster.messaging.Message;
 import io.helenus.engine.cluster.messaging.RequestFailure;
 import io.helenus.engine.cluster.messaging.ResponseHandler;
@@ -30,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 /// local one. Started by one thread; responses arrive on any.
 ///
 /// The deadline counts from the constructor, where the replicas are chosen, and holds for the local replica too. No
-/// acknowledgement counts after it: a topology change waits that long before it streams.
+/// acknowledgement counts after it. The round is [in flight][WritesInFlight] from its first message until it is settled.
 ///
 /// An overloaded replica rejects the write. While the client still waits, the write is sent again after a delay. The
 /// client's request stays in flight meanwhile, which is what slows the client down.
@@ -72,6 +73,7 @@ public final class WriteRound implements ResponseHandler {
     private static final long RESEND_NANOS_MAX = 200_000_000;
 
     final ReplicaClient client;
+    private final TableReplicas placement;
     private final ReplicaSet replicas;
     private final ConsistencyLevel level;
     private final WriteType type;
@@ -89,6 +91,7 @@ public final class WriteRound implements ResponseHandler {
     private int acknowledgements; // guarded by this, like the maps above and the fields below
     private int outstanding;
     private int outstandingCounted; // those that the consistency level counts
+    private WritesInFlight.@Nullable Ticket ticket;
     private boolean hasLastingCopy; // on a replica that is not outgoing
     private boolean hasOutcome;
     private boolean isWritten;
@@ -113,6 +116,7 @@ public final class WriteRound implements ResponseHandler {
             long timeoutNanos,
             Listener listener) {
         this.client = client;
+        this.placement = placement;
         this.replicas = replicas;
         this.level = level;
         this.type = type;
@@ -194,6 +198,7 @@ public final class WriteRound implements ResponseHandler {
     public void begin() {
         int count = replicas.writes();
         synchronized (this) {
+            ticket = client.admission().writesInFlight().begin();
             outstanding = count;
             for (int i = 0; i < count; i++) {
                 outstandingCounted += replicas.write(i).countsFor(level) ? 1 : 0;
@@ -315,6 +320,20 @@ public final class WriteRound implements ResponseHandler {
     }
 
     @Override
+    public long epochMax() {
+        return placement.lastEpochOf(replicas);
+    }
+
+    /// The local replica has applied the write in time. Like any other, it does not count if it has begun to stream since.
+    void onAppliedLocally(ReplicaNode self) {
+        if (client.isOutdated(epochMax())) {
+            onMissed(self, null);
+        } else {
+            onAcknowledged(self);
+        }
+    }
+
+    @Override
     public void onResponse(Endpoint from, Message response) {
         onAcknowledged(node(from));
     }
@@ -369,11 +388,16 @@ public final class WriteRound implements ResponseHandler {
             failIfLevelUnreachable();
         }
         if (isLast) {
-            listener.settled(isWritten());
+            listener.settled(settle());
         }
     }
 
-    private synchronized boolean isWritten() {
+    /// @return whether the level is met, and no hint is lost
+    private synchronized boolean settle() {
+        if (ticket != null) {
+            ticket.end();
+            ticket = null;
+        }
         return isWritten && !isHintLost;
     }
 

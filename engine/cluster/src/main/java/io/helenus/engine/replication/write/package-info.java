@@ -32,8 +32,8 @@
 ///
 /// # Deadlines and backpressure
 ///
-/// A write's deadline counts from the choice of its replicas, and no acknowledgement counts after it. Topology changes
-/// rely on this: before they stream, they wait for as long as any write can take.
+/// A write's deadline counts from the choice of its replicas, and no acknowledgement counts after it. The
+/// [write barrier][io.helenus.engine.cluster.barrier] relies on this for a node that does not respond.
 ///
 /// An overloaded replica rejects the write. The coordinator resends it after 10 to 200 ms while the client is still
 /// waiting, and otherwise stores a hint.

@@ -105,16 +105,14 @@ final class HandoverTest {
     @ValueSource(booleans = {false, true})
     void theStepsStaySmallAfterOneIsRepeated(boolean restartsDriver) {
         HandoverWorld world = world(3, 2, 500 * GIB);
-        world.streamsUntilNextStepOpens = true;
         ClusterNode node = join(world);
         driveUntil(world, state -> handedOver(state) > 0.2);
 
         // The receiver has its rows, but is down at the switch.
-        long switchedAtNanos = world.nowNanos;
+        int streamed = world.streamedSteps.size();
         world.interference =
                 () -> {
-                    if (world.nowNanos > switchedAtNanos
-                            && world.state().handoverOf(node).hasNextStep()) {
+                    if (world.streamedSteps.size() > streamed) {
                         world.dead.add(node.hostId());
                     }
                 };

@@ -21,10 +21,13 @@ import io.helenus.engine.cluster.NodeState;
 import io.helenus.engine.cluster.OperationKind;
 import io.helenus.engine.cluster.StagedChange;
 import io.helenus.engine.cluster.agreement.Outcome;
+import io.helenus.engine.cluster.barrier.WriteBarrier;
 import io.helenus.engine.cluster.disk.DiskUsage;
+import io.helenus.engine.cluster.messaging.Timer;
 import io.helenus.engine.cluster.metadata.ClusterListener;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.cluster.metadata.EpochFence;
+import io.helenus.engine.cluster.placement.NodeTimeouts;
 import io.helenus.engine.cluster.placement.RequestTimeouts;
 import io.helenus.engine.maintenance.streaming.QuorumOverlap;
 import io.helenus.engine.maintenance.streaming.RangeFetch;
@@ -59,11 +62,11 @@ final class HandoverWorld implements ClusterMetadata {
     final Set<UUID> dead = new HashSet<>();
     final List<ClusterState> states = new ArrayList<>();
     final Map<Endpoint, DiskUsage> disks = new HashMap<>();
+    final Set<Handover.Step> streamedSteps = new HashSet<>();
     Map<UUID, Double> requests = Map.of();
     int steps;
     long streamingNanos = TimeUnit.MINUTES.toNanos(5); // of a whole operation
     long nowNanos;
-    boolean streamsUntilNextStepOpens; // else streaming ends within the call that starts it
 
     /// Runs after each entry of a driver and after each round of streaming.
     Runnable interference = () -> {};
@@ -73,10 +76,8 @@ final class HandoverWorld implements ClusterMetadata {
     private final Map<Long, Set<UUID>> complete = new HashMap<>();
     private final Map<Long, Map<UUID, Long>> writtenSinceNanos = new HashMap<>();
     private final Map<String, Driver> drivers = new HashMap<>();
-    private final Set<Handover.Step> streamedSteps = new HashSet<>();
     private ClusterState state;
     private int nodes;
-    private @Nullable Runnable afterOpening;
 
     private record Driver(StagedChange change, HandoverDriver handovers) {}
 
@@ -182,24 +183,10 @@ final class HandoverWorld implements ClusterMetadata {
         var step = planned.streamingStep();
         double share = step == null ? 1 : new HandoverPlan(planned, subject).shareOf(step.ranges());
         boolean hasRows = step != null && !streamedSteps.add(step);
-        long endNanos = nowNanos + (hasRows ? POLL_NANOS : (long) (share * streamingNanos));
-        CompletableFuture<Result> result = new CompletableFuture<>();
-        Runnable end =
-                () -> {
-                    nowNanos = Math.max(nowNanos, endNanos);
-                    interference.run();
-                    result.complete(
-                            state.streamsAs(planned) ? Result.STREAMED : Result.LAYOUT_CHANGED);
-                };
-        Handover handover = planned.handoverOf(subject);
-        if (streamsUntilNextStepOpens
-                && !handover.hasNextStep()
-                && !handover.remaining().isEmpty()) {
-            afterOpening = end;
-        } else {
-            end.run();
-        }
-        return result;
+        nowNanos += hasRows ? POLL_NANOS : (long) (share * streamingNanos);
+        interference.run();
+        return CompletableFuture.completedStage(
+                state.streamsAs(planned) ? Result.STREAMED : Result.LAYOUT_CHANGED);
     }
 
     private List<RangeFetch.Part> parts(StreamPlan plan, ClusterState planned, UUID receiver) {
@@ -274,17 +261,27 @@ final class HandoverWorld implements ClusterMetadata {
     }
 
     private HandoverDriver newHandoverDriver() {
+        Timer timer =
+                (nanos, action) -> {
+                    nowNanos += nanos;
+                    action.run();
+                };
+        // Without a messenger, the barrier waits as long as one peer's writes can take.
+        WriteBarrier barrier =
+                new WriteBarrier(
+                        new NodeTimeouts(RequestTimeouts.DEFAULT, () -> nowNanos),
+                        () -> state.nodes().values().stream().limit(1).toList(),
+                        this::isUp,
+                        timer,
+                        () -> nowNanos);
         TopologyChangeDriver barriers =
                 new TopologyChangeDriver(
                         this,
                         new EpochFence(this::epoch),
+                        barrier,
                         this::isUp,
-                        (nanos, action) -> {
-                            nowNanos += nanos;
-                            action.run();
-                        },
-                        () -> nowNanos,
-                        RequestTimeouts.DEFAULT);
+                        timer,
+                        () -> nowNanos);
         return new HandoverDriver(this, barriers, policy(), this::stream);
     }
 
@@ -296,10 +293,6 @@ final class HandoverWorld implements ClusterMetadata {
         }
         append(change);
         Outcome outcome = new Outcome.Committed(state.epoch(), state);
-        if (afterOpening != null && change instanceof ClusterTransformation.OpenStep) {
-            afterOpening.run();
-            afterOpening = null;
-        }
         interference.run();
         return CompletableFuture.completedStage(outcome);
     }

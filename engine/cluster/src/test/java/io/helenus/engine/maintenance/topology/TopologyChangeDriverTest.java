@@ -9,9 +9,12 @@ import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.ClusterTransformation;
 import io.helenus.engine.cluster.MembershipChange;
 import io.helenus.engine.cluster.agreement.Outcome;
+import io.helenus.engine.cluster.barrier.WriteBarrier;
+import io.helenus.engine.cluster.messaging.Timer;
 import io.helenus.engine.cluster.metadata.ClusterListener;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.cluster.metadata.EpochFence;
+import io.helenus.engine.cluster.placement.NodeTimeouts;
 import io.helenus.engine.cluster.placement.RequestTimeouts;
 import java.io.IOException;
 import java.util.List;
@@ -39,14 +42,16 @@ final class TopologyChangeDriverTest {
     @CsvSource({"20, true", "100, false"})
     void aJoinOutlastsAShortOutageAfterAnHourOfStreaming(long outageSeconds, boolean joins)
             throws IOException {
+        Timer timer = (_, action) -> action.run();
+        NodeTimeouts timeouts = new NodeTimeouts(RequestTimeouts.DEFAULT, () -> nowNanos);
         TopologyChangeDriver steps =
                 new TopologyChangeDriver(
                         new Log(),
                         new EpochFence(() -> state.epoch()),
+                        new WriteBarrier(timeouts, List::of, _ -> true, timer, () -> nowNanos),
                         _ -> true,
-                        (_, action) -> action.run(),
-                        () -> nowNanos,
-                        RequestTimeouts.DEFAULT);
+                        timer,
+                        () -> nowNanos);
         Outcome outcome =
                 steps.take(
                         MembershipChange.join(

@@ -1,5 +1,6 @@
 package io.helenus.engine.query.write;
 
+import io.helenus.engine.cluster.barrier.WritesInFlight;
 import io.helenus.engine.cluster.placement.RequestTimeouts;
 import io.helenus.engine.cluster.placement.TableReplicas;
 import io.helenus.engine.error.CqlException;
@@ -67,17 +68,21 @@ record BatchRequest(
     /// Bounds the wait for the partition locks. Nothing has been written or proposed when it ends.
     ///
     /// @param partitions how many are locked
-    PartitionLocks.Timeout lockTimeout(ReplicaClient calls, int partitions) {
+    /// @param queued is ended at the timeout
+    PartitionLocks.Timeout lockTimeout(
+            ReplicaClient calls, int partitions, WritesInFlight.Ticket queued) {
         RequestTimeouts timeouts = calls.timeouts();
         RequestDeadline deadline = request.deadline;
         return new PartitionLocks.Timeout(
                 (isConditional() ? timeouts.conditional() : timeouts.write()).toNanos(),
                 () -> deadline != null && deadline.nanosLeft() <= 0,
-                () ->
-                        later().failed(
-                                        deadline != null && deadline.nanosLeft() <= 0
-                                                ? deadline.error().get()
-                                                : lockTimeoutError(calls.failures(), partitions)));
+                () -> {
+                    queued.end();
+                    later().failed(
+                                    deadline != null && deadline.nanosLeft() <= 0
+                                            ? deadline.error().get()
+                                            : lockTimeoutError(calls.failures(), partitions));
+                });
     }
 
     private CqlException lockTimeoutError(ClientErrors errors, int partitions) {

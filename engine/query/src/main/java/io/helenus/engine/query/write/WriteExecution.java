@@ -1,6 +1,7 @@
 package io.helenus.engine.query.write;
 
 import io.helenus.engine.cluster.auth.Authorizer;
+import io.helenus.engine.cluster.barrier.WritesInFlight;
 import io.helenus.engine.cluster.clock.WriteClock;
 import io.helenus.engine.cluster.disk.Disks;
 import io.helenus.engine.cluster.placement.ReplicatedTable;
@@ -62,6 +63,7 @@ public final class WriteExecution {
 
     private final Coordinator coordinator;
     private final CoordinatorComponents replication;
+    private final WritesInFlight inFlight;
     private final WorkerPool workers;
     private final WallClock wallMicros;
     private final WriteClock clock;
@@ -82,6 +84,7 @@ public final class WriteExecution {
             Disks disks) {
         this.replication = replication;
         coordinator = replication.coordinator;
+        inFlight = coordinator.environment().writesInFlight();
         this.workers = workers;
         wallMicros = replication.coordinator.environment().wallMicros();
         clock = replication.writeClock;
@@ -96,6 +99,22 @@ public final class WriteExecution {
 
     /// Executes a write that [is direct][Statement.Write#isDirect].
     public Outcome write(
+            Worker worker,
+            Statement.Bound bound,
+            Statement.Write write,
+            Request request,
+            BoundValues values,
+            ByteWriter body,
+            Completion later) {
+        WritesInFlight.Ticket ticket = inFlight.begin();
+        try {
+            return writeDirectly(worker, bound, write, request, values, body, later);
+        } finally {
+            ticket.end();
+        }
+    }
+
+    private Outcome writeDirectly(
             Worker worker,
             Statement.Bound bound,
             Statement.Write write,
@@ -285,7 +304,17 @@ public final class WriteExecution {
         if (request.begunMicros == 0) {
             request.begunMicros = wallMicros.getAsLong();
         }
-        BatchRequest batch = new BatchRequest(schema, kind, request, parts, later);
+        WritesInFlight.Ticket ticket = inFlight.begin();
+        try {
+            return batch(worker, new BatchRequest(schema, kind, request, parts, later), body);
+        } finally {
+            ticket.end();
+        }
+    }
+
+    private Outcome batch(Worker worker, BatchRequest batch, ByteWriter body) {
+        Request request = batch.request();
+        List<BatchPart> parts = batch.parts();
         if (diskSpace.appliesTo(request)) {
             checkDisks(worker, batch);
         }
@@ -312,7 +341,7 @@ public final class WriteExecution {
         if (!request.mayBlock() && parts.size() > LoopLimits.BATCH_STATEMENTS) {
             return request.restart(Reason.WORK);
         }
-        if (!request.mayBlock() && batch.isReplicatedLwt() && later.loop() == null) {
+        if (!request.mayBlock() && batch.isReplicatedLwt() && batch.later().loop() == null) {
             return request.restart(Reason.REPLICAS);
         }
         boolean usesRegister = batch.isReplicatedLwt();
@@ -334,11 +363,12 @@ public final class WriteExecution {
             return run(worker, batch, body, turn);
         }
         BatchRequest detached = batch.detach();
-        PartitionLocks.Task task = turnCome -> runLater(detached, turnCome);
         ByteBuffer row = onlyRow(worker, request, parts);
+        WritesInFlight.Ticket queued = inFlight.begin();
+        PartitionLocks.Task task = turnCome -> runLater(detached, turnCome, queued);
         replication.queues.enter(
                 row == null ? task : new RowWaiter(row, task),
-                detached.lockTimeout(replication.calls, tokens.length),
+                detached.lockTimeout(replication.calls, tokens.length, queued),
                 tokens);
         return Outcome.LATER;
     }
@@ -506,7 +536,7 @@ public final class WriteExecution {
     }
 
     /// Runs a write that has waited for its partition locks, on a thread that may block.
-    private void runLater(BatchRequest batch, Turn turn) {
+    private void runLater(BatchRequest batch, Turn turn, WritesInFlight.Ticket queued) {
         Worker worker = workers.take(true);
         try {
             ByteWriter body = new ByteWriter();
@@ -516,6 +546,7 @@ public final class WriteExecution {
         } catch (RuntimeException e) {
             batch.failed(e);
         } finally {
+            queued.end();
             workers.giveBack(worker, true);
         }
     }

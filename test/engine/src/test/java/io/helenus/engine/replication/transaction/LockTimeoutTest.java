@@ -3,7 +3,6 @@ package io.helenus.engine.replication.transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.helenus.engine.Helenus;
-import io.helenus.engine.cluster.placement.NodeTimeouts;
 import io.helenus.engine.replication.replica.PartitionLocks;
 import io.helenus.engine.replication.replica.protocol.RequestDroppedException;
 import java.io.IOException;
@@ -34,8 +33,6 @@ final class LockTimeoutTest {
                     .succeedsWithin(Duration.ofMinutes(1))
                     .isInstanceOf(RequestDroppedException.class);
             holder.end();
-            NodeTimeouts timeouts = services.environment().timeouts();
-            assertThat(timeouts.atStart().write()).isEqualTo(Duration.ofDays(1));
         }
     }
 }

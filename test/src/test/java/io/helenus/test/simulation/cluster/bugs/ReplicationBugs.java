@@ -84,8 +84,8 @@ final class ReplicationBugs {
                             5_000_012_835L,
                             DIVERGENT + " hot-rows",
                             "replication/read/BlockingReadRepair.java",
-                            "awaitShares(); if (stored() < required) {",
-                            "if (required < 0) {"),
+                            "awaitShares(); } finally { ticket.end(); } if (stored() < required) {",
+                            "} finally { ticket.end(); } if (required < 0) {"),
                     KnownBug.of(
                             "some failed writes leave no hint",
                             5_000_002_213L,

@@ -27,8 +27,8 @@ final class TopologyBugs {
                             8_200_002_375L,
                             "batches one-replica bootstrap steps",
                             "maintenance/topology/HandoverDriver.java",
-                            "streaming .apply(state, subject) .thenApply(",
-                            "(handover.remaining().isEmpty() ? streaming.apply(state, subject) : CompletableFuture.completedStage(Result.STREAMED)).thenApply("),
+                            "Result result = await(streaming.apply(state, subject));",
+                            "Result result = handover.remaining().isEmpty() ? await(streaming.apply(state, subject)) : Result.STREAMED;"),
                     KnownBug.of(
                             "decommission does not hand over hints and batchlog",
                             5_000_588_013L,

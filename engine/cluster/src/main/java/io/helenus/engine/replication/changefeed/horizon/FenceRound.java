@@ -1,5 +1,6 @@
 package io.helenus.engine.replication.changefeed.horizon;
 
+import io.helenus.engine.cluster.barrier.PeerTimeouts;
 import io.helenus.engine.cluster.placement.ReplicaNode;
 import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.replication.request.CoordinatorEnvironment;
@@ -103,7 +104,12 @@ final class FenceRound {
         if (unfenced == 0) {
             return 0;
         }
-        long timeoutNanos = environment.timeouts().atStart().write().toNanos();
+        PeerTimeouts timeouts = environment.writeBarrier().peerTimeouts();
+        long timeoutNanos =
+                environment.replicas().all().stream()
+                        .mapToLong(node -> timeouts.roundNanos(node.endpoint()))
+                        .max()
+                        .orElse(0);
         Set<Long> drained =
                 responses.stream().map(SnapshotFence.Response::origin).collect(Collectors.toSet());
         long waitNanos = 0;

@@ -70,7 +70,7 @@ final class Holds {
     /// Takes a hold from its coordinator, or from a node whose ranges this one is streaming. Completes after an fsync.
     CompletionStage<Void> take(HoldEntry entry) {
         // A coordinator that is alive releases it when its commit has ended on all replicas.
-        remember(entry, environment.timeouts().atStart().write().toNanos() + SWEEP_NANOS);
+        remember(entry, environment.timeouts().current().write().toNanos() + SWEEP_NANOS);
         return rows.write(entry);
     }
 

@@ -98,7 +98,9 @@ public final class SiblingWrites {
             return ordinary.write(
                     table, new DraftVersion(draft.array(), 0, draft.length()).withDot(dot), end);
         }
-        return new Write(table, draft.toArray(), warnings, end).begin();
+        return end.counted(
+                calls.admission().writesInFlight(),
+                () -> new Write(table, draft.toArray(), warnings, end).begin());
     }
 
     /// Leads a write for another coordinator.

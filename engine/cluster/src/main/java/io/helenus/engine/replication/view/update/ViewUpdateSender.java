@@ -111,6 +111,7 @@ public final class ViewUpdateSender {
     /// @return what has to be sent once the batch is written; null if nothing
     @Nullable Sending add(List<AttachedViews.Write> writes, WriteBatch batch) {
         long nowMicros = TimeUnit.MILLISECONDS.toMicros(calls.nowMillis());
+        long epoch = calls.messageEpoch();
         Sending sending = null;
         ReplicatedTable table = null;
         for (AttachedViews.Write write : writes) {
@@ -137,7 +138,7 @@ public final class ViewUpdateSender {
                     batch.add(here, mutation);
                     continue;
                 }
-                sending = sending == null ? new Sending(ids.next()) : sending;
+                sending = sending == null ? new Sending(ids.next(), epoch) : sending;
                 sending.add(node, table, mutation);
                 if (!isLogged) { // batchlog replay writes it to all view replicas
                     sending.batch.add(here, mutation);
@@ -157,6 +158,7 @@ public final class ViewUpdateSender {
     /// What is on its way to other nodes.
     final class Sending {
         private final UUID id;
+        private final long epoch; // from before the view replicas were chosen
         private final WriteBatch batch = new WriteBatch(); // until the batchlog row is encoded
         private final Map<ReplicaNode, ByteWriter> payloads = new LinkedHashMap<>();
         private int graceSeconds = Integer.MAX_VALUE;
@@ -166,8 +168,9 @@ public final class ViewUpdateSender {
         private long firstHintNanos;
         private @Nullable Runnable onSettled;
 
-        private Sending(UUID id) {
+        private Sending(UUID id, long epoch) {
             this.id = id;
+            this.epoch = epoch;
         }
 
         private void add(ReplicaNode node, ReplicatedTable table, ByteWriter mutation) {
@@ -197,9 +200,10 @@ public final class ViewUpdateSender {
                 byte[] bytes = payload.toArray();
                 if (node.isUp()) {
                     long timeoutNanos = calls.timeouts().write().toNanos();
-                    calls.write(
+                    calls.writeAlone(
                             node,
                             ByteBuffer.wrap(bytes),
+                            epoch,
                             timeoutNanos,
                             hintOnFailure(node, bytes, begunMillis));
                 } else {

@@ -18,10 +18,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param streaming null on a node without a storage port
 public record LimitRoutes(
-        ReplicaClient replicas,
-        RequestTimeouts configured,
-        @Nullable Throttle streaming,
-        SettingOverrides settings) {
+        ReplicaClient replicas, @Nullable Throttle streaming, SettingOverrides settings) {
     /// The highest value of the setting; a higher rate is as good as no limit.
     private static final long RATE_MAX = 1_000_000L << 20;
 
@@ -30,26 +27,21 @@ public record LimitRoutes(
 
     /// The timeouts by their names in `nodetool`.
     private enum Type {
-        READ(RequestTimeouts::read, "read_request_timeout", false),
-        RANGE(RequestTimeouts::range, "range_request_timeout", false),
-        WRITE(RequestTimeouts::write, "write_request_timeout", true),
-        COUNTERWRITE(RequestTimeouts::counterWrite, "counter_write_request_timeout", true),
-        CASCONTENTION(RequestTimeouts::conditional, "cas_contention_timeout", true),
-        TRUNCATE(RequestTimeouts::truncate, "truncate_request_timeout", false);
+        READ(RequestTimeouts::read, "read_request_timeout"),
+        RANGE(RequestTimeouts::range, "range_request_timeout"),
+        WRITE(RequestTimeouts::write, "write_request_timeout"),
+        COUNTERWRITE(RequestTimeouts::counterWrite, "counter_write_request_timeout"),
+        CASCONTENTION(RequestTimeouts::conditional, "cas_contention_timeout"),
+        TRUNCATE(RequestTimeouts::truncate, "truncate_request_timeout");
 
         @SuppressWarnings("ImmutableEnumChecker") // an accessor
         private final Function<RequestTimeouts, Duration> value;
 
         private final String setting;
 
-        /// Whether the configured value is its upper limit. Topology changes, repair and batchlog replay wait for
-        /// the configured time and then assume that all earlier writes have ended.
-        private final boolean isLimited;
-
-        Type(Function<RequestTimeouts, Duration> value, String setting, boolean isLimited) {
+        Type(Function<RequestTimeouts, Duration> value, String setting) {
             this.value = value;
             this.setting = setting;
-            this.isLimited = isLimited;
         }
 
         String text() {
@@ -97,12 +89,6 @@ public record LimitRoutes(
     private Json setTimeout(AdminRequest request) {
         Type type = type(request);
         Duration wanted = Duration.ofMillis(request.whole("millis", MILLIS_MIN, MILLIS_MAX));
-        Duration limit = type.value.apply(configured);
-        if (type.isLimited && wanted.compareTo(limit) > 0) {
-            throw AdminException.conflict(
-                    "The %s timeout cannot exceed %s (%s ms), which topology changes and repair wait for; raise that setting on all nodes and restart them"
-                            .formatted(type.text(), type.setting, limit.toMillis()));
-        }
         settings.override(type.setting, wanted.toMillis() + "ms");
         return timeout(type);
     }

@@ -129,7 +129,7 @@ final class AlterSystemTest {
     }
 
     @Test
-    void aNodeThatIgnoresOrCannotApplyAValueSaysSo(Script script) {
+    void aValueOverridesTheSettingsUnlessANodeIgnoresItAndSaysSo(Script script) {
         script.settings.put("write_request_timeout", "2s");
         script.start(3);
         script.node(1).settings.put("write_request_timeout", "1s");
@@ -146,7 +146,7 @@ final class AlterSystemTest {
                         .objects("nodes");
         assertThat(nodes)
                 .extracting(node -> node.text("value") + " " + (node.get("problem") != null))
-                .containsExactlyInAnyOrder("1500ms false", "1s true", "2s true");
+                .containsExactlyInAnyOrder("1500ms false", "1500ms false", "2s true");
         script.execute(script.node(2), ONE, "ALTER SYSTEM RESET write_request_timeout");
         assertThat(shown(script, script.node(0), "write_request_timeout")).startsWith("2s");
     }

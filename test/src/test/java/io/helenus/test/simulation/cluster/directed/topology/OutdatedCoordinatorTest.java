@@ -8,13 +8,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.helenus.engine.cluster.messaging.Verb;
 import io.helenus.test.simulation.cluster.SimulatedNode;
+import io.helenus.test.simulation.cluster.bugs.KnownBug;
+import io.helenus.test.simulation.cluster.client.Response;
 import io.helenus.test.simulation.cluster.directed.Directed;
 import io.helenus.test.simulation.cluster.directed.Script;
 import io.helenus.test.simulation.machine.network.MessageFilter;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -65,7 +69,70 @@ final class OutdatedCoordinatorTest {
         script.insert(outdated, ALL, ROWS);
     }
 
-    /// The joining node waits for writes in flight only as long as its own timeouts say.
+    /// The batch chooses its replicas by the old ring, and its coordinator catches up while the batchlog stores it.
+    @Test
+    void aWriteDoesNotClaimAnEpochThatItHasMissed(Script script) {
+        script.settings.put("write_request_timeout", "5s");
+        script.disableHints();
+        script.start(Map.of("dc1", 1, "dc2", 1, "dc3", 2));
+        SimulatedNode source = nodeIn(script, "dc1");
+        SimulatedNode target = nodeIn(script, "dc2");
+        SimulatedNode outdated = nodeIn(script, "dc3");
+        script.define(moveTo(source));
+        script.topology.awaitMovement();
+        boolean isAcknowledged;
+
+        try (var _ = script.faults.drop(frame -> frame.isResponseTo(Verb.FETCH_KEYSPACE));
+                var _ =
+                        script.faults.filter(frame ->
+                                frame.isResponseTo(Verb.BATCH_LOG)
+                                        ? 3 * SECOND
+                                        : MessageFilter.DELIVER)) {
+            CompletableFuture<Response> write;
+            try (var _ = script.faults.stallDisk(outdated)) {
+                try (var _ = script.faults.isolate(outdated)) {
+                    script.execute(source, QUORUM, moveTo(target));
+                    script.sleep(60 * SECOND);
+                }
+                script.awaitAllUp();
+                String batch = "BEGIN BATCH %1$s; %1$s; APPLY BATCH".formatted(Script.INSERT);
+                write = script.send(outdated, ALL, batch, 1, 1, 2, 2);
+                script.sleep(SECOND / 10);
+            }
+            isAcknowledged = write.join().isOk();
+        }
+        script.topology.awaitMovement();
+
+        assertThat(!isAcknowledged || script.finds(target, ALL, 1))
+                .as("the batch survives")
+                .isTrue();
+    }
+
+    /// Of several, the one with the highest host id, which drives nothing.
+    private static SimulatedNode nodeIn(Script script, String datacenter) {
+        return script.nodes().stream()
+                .filter(node -> node.datacenter.equals(datacenter))
+                .max(Comparator.comparing(SimulatedNode::hostId))
+                .orElseThrow();
+    }
+
+    @Tag("extended")
+    @Test
+    void aWriteWithTheCurrentEpochIsFound() throws IOException {
+        Directed.assertExposes(
+                KnownBug.of(
+                        "a write carries the epoch in which it is sent",
+                        0,
+                        "",
+                        "replication/write/WriteRound.java",
+                        "return placement.lastEpochOf(replicas);",
+                        "return Long.MAX_VALUE;"),
+                "the batch survives",
+                getClass(),
+                "aWriteDoesNotClaimAnEpochThatItHasMissed");
+    }
+
+    /// The joining node has shorter timeouts than the coordinator.
     @Test
     void aSlowWriteSurvivesABootstrap(Script script) {
         script.settings.put("write_request_timeout", "30s");

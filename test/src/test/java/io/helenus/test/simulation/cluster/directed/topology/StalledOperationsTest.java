@@ -124,10 +124,12 @@ final class StalledOperationsTest {
         script.start(3, WIDE);
         insert(script);
         SimulatedNode first = addSpare(script, "8MiB");
-        script.cluster.forget(script.node(2));
-        script.await(
-                "the replacement begins", 60, () -> script.cluster.state().nodes().size() == 4);
-        script.cluster.forget(first);
+        try (var _ = script.faults.drop(Verb.STREAM_PREPARE)) {
+            script.cluster.forget(script.node(2));
+            script.await(
+                    "the replacement begins", 60, () -> script.cluster.state().nodes().size() == 4);
+            script.cluster.forget(first);
+        }
 
         SimulatedNode second = addSpare(script, "8MiB");
         script.await("the second spare has taken over", 120, second::isServing);

@@ -19,6 +19,7 @@ import io.helenus.engine.replication.transaction.TransactionStatistics.Event;
 import io.helenus.engine.schema.options.TransactionalMode;
 import io.helenus.test.simulation.cluster.SimulatedNode;
 import io.helenus.test.simulation.cluster.client.Query;
+import io.helenus.test.simulation.cluster.client.Response;
 import io.helenus.test.simulation.cluster.directed.Directed;
 import io.helenus.test.simulation.cluster.directed.Script;
 import io.helenus.test.simulation.machine.network.MessageFilter;
@@ -87,6 +88,36 @@ final class ActivationTest {
         start(script);
         script.writeOnlyTo(replicas.getFirst(), APPEND);
         activate();
+        assertOnEveryReplica();
+    }
+
+    /// As during a rolling change of the settings, the driver has shorter timeouts than the write's coordinator.
+    @Test
+    void aWriteWithALongerTimeoutThanTheDriversEndsFirst(Script script) {
+        script.disableHints();
+        start(script);
+        assertThat(replicas)
+                .as("the driver, which has the lowest host id, is a replica")
+                .anyMatch(replica -> replica.hostId().compareTo(outsider.hostId()) < 0);
+        script.stop(outsider);
+        script.settings.put("write_request_timeout", "9s");
+        script.startAll();
+        script.awaitAllUp();
+
+        CompletableFuture<Boolean> first = new CompletableFuture<>();
+        CompletableFuture<Response> write;
+        try (var _ =
+                script.faults.filter(frame ->
+                        !frame.isRequest(Verb.WRITE)
+                                ? MessageFilter.DELIVER
+                                : first.complete(true) ? 8 * SECOND : MessageFilter.DROP)) {
+            write = script.send(outsider, ONE, APPEND);
+            first.join();
+            script.sleep(SECOND / 10);
+        }
+        activate();
+
+        assertThat(write.join()).isNotInstanceOf(Response.Failure.class);
         assertOnEveryReplica();
     }
 
