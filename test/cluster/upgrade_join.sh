@@ -23,7 +23,7 @@ cd "${BASH_SOURCE[0]%/*}"
 # shellcheck source=test/cluster/rolling.sh
 . ./rolling.sh
 
-settings=(--set handover_steps=8 --set auto_repair_enabled=false)
+settings=(--set handover_steps=6 --set auto_repair_enabled=false)
 rows=(--rows 2k --value-size 100 --replication 2)
 use_nodes 4
 
@@ -79,7 +79,7 @@ for i in 0 1 2; do
 done
 await 'the first nodes have joined' is_idle
 "$helenus" bench load --host "${nodes[0]}" --consistency ALL "${rows[@]}" >/dev/null
-start_load -Drounds=10 -Dauto.factor=5
+start_load -Drounds=10 -Dpause.millis=100 -Dauto.factor=5
 step 'up three nodes run the old release'
 
 launch 3 "$old" "${settings[@]}"

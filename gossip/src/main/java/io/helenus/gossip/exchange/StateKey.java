@@ -35,7 +35,7 @@ public enum StateKey {
     IMPAIRMENTS(15),
     /// The nodes for which this one has a backlog of hints.
     HINT_BACKLOGS(16),
-    /// `periodic` if the node acknowledges writes before their fsync. Otherwise absent, as on releases up to 1.3.
+    /// `periodic` if the node acknowledges writes before their fsync. Otherwise absent.
     COMMITLOG_SYNC(17),
     /// `open` if the node serves clients or nodes beyond loopback without authentication. Otherwise absent.
     ACCESS(18),

@@ -81,7 +81,8 @@
 /// | an SSTable version | give it a level in `FormatLevels` |
 /// | behaviour that all nodes must share | compare `state.featureLevel()` with a constant of `FeatureLevel` that names the feature |
 ///
-/// Add a level, or an internode version, only if the current one has been released.
+/// Add a level, or an internode version, only if the current one has been released. A new level also needs the next
+/// version of `MetadataLog`.
 ///
 /// # Serialisation
 ///
