@@ -328,8 +328,7 @@ public final class Node implements AutoCloseable {
                 opened.counterShards(),
                 opened.unsynced(),
                 opened.agreed().restoreGuard(),
-                peers::transfers,
-                repair.service()::pull);
+                peers::transfers);
     }
 
     /// Opens the ports, joins the cluster and starts the services.

@@ -1,84 +1,60 @@
 package io.helenus.engine.maintenance.healing;
 
-import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.lineage.LostWrites;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
-import io.helenus.engine.cluster.placement.OwnedRanges;
-import io.helenus.engine.maintenance.streaming.QuorumOverlap;
-import io.helenus.engine.maintenance.streaming.QuorumOverlap.Copy;
-import io.helenus.engine.maintenance.streaming.QuorumOverlap.Verdict;
-import io.helenus.engine.maintenance.streaming.RowPuller;
-import io.helenus.engine.maintenance.streaming.SSTableReceiver;
-import io.helenus.engine.maintenance.streaming.Transfer;
+import io.helenus.engine.maintenance.streaming.FetchCause;
+import io.helenus.engine.maintenance.streaming.FetchHistory;
+import io.helenus.engine.maintenance.streaming.RangeFetch;
+import io.helenus.engine.maintenance.streaming.RangeFetch.Part;
+import io.helenus.engine.maintenance.streaming.SourceHealth;
+import io.helenus.engine.maintenance.streaming.SourcePlanner;
 import io.helenus.engine.maintenance.streaming.TransferException;
 import io.helenus.engine.maintenance.streaming.Transfers;
-import io.helenus.engine.replication.sync.ReplicaSync;
-import io.helenus.engine.replication.sync.ReplicaSyncException;
-import io.helenus.engine.replication.sync.SourceRanges;
-import io.helenus.engine.replication.sync.SyncSession;
 import io.helenus.engine.schema.ReplicationGroup;
-import io.helenus.engine.schema.ReplicationParams;
 import io.helenus.engine.schema.TableSchema;
-import io.helenus.engine.storage.TableStore;
-import io.helenus.gossip.ring.Member;
-import io.helenus.gossip.ring.Placement;
 import io.helenus.gossip.ring.RangeSet;
-import io.helenus.gossip.ring.TokenRange;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.UUID;
-import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Copies from the other replicas what this node has lost: rows, and after a rollback of its data directory also Paxos state
-/// and change feed holds. [#run] blocks, on one thread at a time; the queries are for any thread.
+/// and change feed holds. It keeps what it has compared when ranges move. [#run] blocks, on one thread at a time; the queries are for any thread.
 public final class RollbackCatchUp {
     private static final Logger LOG = LoggerFactory.getLogger(RollbackCatchUp.class);
 
-    /// @param down a replica that is needed and down; null if the sources overlap every quorum
-    /// @param skipsReplicas whether any replica is down
-    private record Plan(
-            Map<Set<UUID>, RangeSet> bySources, @Nullable Member down, boolean skipsReplicas) {}
-
     private final Transfers transfers;
-    private final RowPuller puller;
     private final ClusterMetadata cluster;
     private final LostWrites lost;
     private final boolean isRollback;
-    private final Map<String, Plan> partlyCopied = new HashMap<>(); // by group
+    private final FetchHistory history;
     private final Set<UUID> complete = ConcurrentHashMap.newKeySet(); // tables
     private volatile Set<UUID> waiting = Set.of(); // tables
     private volatile @Nullable Set<UUID> affected; // null before the first run
     private volatile String obstacle = "";
 
-    public static RollbackCatchUp afterRollback(Transfers transfers, RowPuller puller) {
-        return new RollbackCatchUp(transfers, puller, LostWrites.ALL, true);
+    public static RollbackCatchUp afterRollback(Transfers transfers) {
+        return new RollbackCatchUp(transfers, LostWrites.ALL, true);
     }
 
-    public static RollbackCatchUp afterCrash(
-            Transfers transfers, RowPuller puller, LostWrites lost) {
-        return new RollbackCatchUp(transfers, puller, lost, false);
+    public static RollbackCatchUp afterCrash(Transfers transfers, LostWrites lost) {
+        return new RollbackCatchUp(transfers, lost, false);
     }
 
-    private RollbackCatchUp(
-            Transfers transfers, RowPuller puller, LostWrites lost, boolean isRollback) {
+    private RollbackCatchUp(Transfers transfers, LostWrites lost, boolean isRollback) {
         this.lost = lost;
         this.isRollback = isRollback;
         this.transfers = transfers;
-        this.puller = puller;
+        history = new FetchHistory(transfers.environment());
         cluster = transfers.environment().cluster();
     }
 
@@ -117,19 +93,20 @@ public final class RollbackCatchUp {
             return false;
         }
         ClusterState state = cluster.state();
-        Map<String, Plan> plans = new TreeMap<>();
+        SourceHealth health = history.sourceHealth();
+        Map<String, List<Part>> plans = new TreeMap<>(); // by group
         Set<UUID> tables = new HashSet<>();
         Set<UUID> blocked = new HashSet<>();
         for (ReplicationGroup group : state.placedGroups()) {
             if (!lost.includes(group.keyspace().name())) {
                 continue;
             }
-            Plan plan = plan(state, group, transfers::copyOf);
-            if (!plan.bySources().isEmpty()) {
+            List<Part> plan = plan(state, group, health);
+            if (!plan.isEmpty()) {
                 plans.put(group.id(), plan);
                 tables.addAll(ids(group));
             }
-            if (plan.down() != null) {
+            if (missingSource(plan) != null) {
                 blocked.addAll(ids(group));
             }
         }
@@ -139,9 +116,7 @@ public final class RollbackCatchUp {
         plans.forEach((id, plan) -> {
             ReplicationGroup group = Objects.requireNonNull(state.schema().group(id));
             String error =
-                    complete.containsAll(ids(group))
-                            ? null
-                            : catchUp(state, group, plan, hasFoundPeers);
+                    complete.containsAll(ids(group)) ? null : catchUp(group, plan, hasFoundPeers);
             if (error != null) {
                 errors.add("%s: %s".formatted(group, error));
             }
@@ -164,157 +139,79 @@ public final class RollbackCatchUp {
         return group.storedTables().stream().map(TableSchema::id).toList();
     }
 
-    private Plan plan(ClusterState state, ReplicationGroup group, Function<Member, Copy> copies) {
-        UUID self = cluster.hostId();
-        ClusterNode node = state.node(self);
-        RangeSet owned = new RangeSet(OwnedRanges.of(state, group, self));
-        ReplicationParams replication = state.readBy(group);
-        Placement placement = state.readPlacement(replication);
-        Map<Set<UUID>, RangeSet> bySources = new LinkedHashMap<>();
-        Member down = null;
-        boolean skipsReplicas = false;
-        for (int i = 0; node != null && i < placement.rangeCount(); i++) {
-            RangeSet ranges = owned.intersect(RangeSet.of(placement.range(i)));
-            List<Member> others =
-                    placement.naturalOfRange(i).members().stream()
-                            .filter(each ->
-                                    !each.hostId().equals(self)
-                                            && !state.operations().isWrittenOff(each.hostId()))
-                            .toList();
-            if (ranges.isEmpty() || others.isEmpty()) {
-                continue;
-            }
-            // All live replicas, because some of them may have been rolled back too.
-            List<Member> live =
-                    others.stream().filter(each -> transfers.isUp(each.endpoint())).toList();
-            skipsReplicas |= live.size() < others.size();
-            if (QuorumOverlap.judge(replication, node.location().dataCenter(), others, live, copies)
-                    != Verdict.SUFFICIENT) {
-                down =
-                        others.stream()
-                                .filter(each -> !live.contains(each))
-                                .findFirst()
-                                .orElseThrow();
-            }
-            bySources.merge(
-                    new TreeSet<>(live.stream().map(Member::hostId).toList()),
-                    ranges,
-                    RangeSet::plus);
-        }
-        return new Plan(bySources, down, skipsReplicas);
+    /// For the tables that are not complete yet. A range without another replica has no part.
+    private List<Part> plan(ClusterState state, ReplicationGroup group, SourceHealth health) {
+        List<TableSchema> tables =
+                group.storedTables().stream()
+                        .filter(table -> !complete.contains(table.id()))
+                        .toList();
+        FetchCause cause = isRollback ? FetchCause.ROLLBACK : FetchCause.CRASH;
+        var request = new RangeFetch.Request(cause, state, group, tables);
+        return new SourcePlanner(request, cluster.hostId(), health)
+                .planOwned(RangeSet.ALL).stream()
+                        .filter(part -> !part.from().isEmpty() || part.sources().obstacle() != null)
+                        .toList();
+    }
+
+    /// Why the sources of a plan do not overlap every quorum; null if they do.
+    private static @Nullable String missingSource(List<Part> plan) {
+        return plan.stream()
+                .map(part -> part.sources().obstacle())
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
     }
 
     /// @return the error, or null
     private @Nullable String catchUp(
-            ClusterState state, ReplicationGroup group, Plan plan, boolean hasFoundPeers) {
-        String lacksSource =
-                plan.down() == null
-                        ? null
-                        : "replica %s is down; start, replace or remove it"
-                                .formatted(plan.down().endpoint());
+            ReplicationGroup group, List<Part> plan, boolean hasFoundPeers) {
+        String missing = missingSource(plan);
         // After a crash, the live replicas have most of the lost writes, which should not wait with
         // one copy fewer.
-        if (lacksSource != null
-                && (isRollback || !hasFoundPeers || plan.equals(partlyCopied.get(group.id())))) {
-            return lacksSource;
+        boolean copiesPartly = !isRollback && hasFoundPeers;
+        if (missing != null && (!copiesPartly || plan.stream().allMatch(this::isCopied))) {
+            return missing;
         }
-        ReplicaSync sync = transfers.sync();
-        Set<UUID> here = Set.of(cluster.hostId());
-        try (Transfer transfer = transfers.track("Catch-up of " + group)) {
-            ReplicaSync.Pace pace =
-                    (_, _) -> {
-                        if (transfer.isCancelled()) {
-                            throw new CancellationException(transfer + " was cancelled");
-                        }
-                    };
-            if (lacksSource == null
-                    && plan.skipsReplicas()
-                    && !isConfirmed(group, plan, transfer)) {
-                return "a replica is down, and a second one is rolled back or has changed state";
-            }
-            SyncSession session = sync.begin(here);
-            List<TableSchema> tables =
-                    group.storedTables().stream()
-                            .filter(table -> !complete.contains(table.id()))
-                            .toList();
-            if (isRollback) {
-                // First, so that the rows include every commit and released hold that this state
-                // implies.
-                copyState(group, tables, plan, pace);
-            }
-            for (TableSchema table : tables) {
-                for (Map.Entry<Set<UUID>, RangeSet> part : plan.bySources().entrySet()) {
-                    SourceRanges planned =
-                            new SourceRanges(state, group, part.getKey(), part.getValue());
-                    planned.requireKept(cluster.state());
-                    pull(table, part.getValue().ranges(), part.getKey(), pace);
-                    planned.requireKept(cluster.state());
-                }
-                session.makeDurable();
-                if (lacksSource == null) {
-                    complete.add(table.id());
-                }
-            }
-            partlyCopied.put(group.id(), plan);
-            return lacksSource;
-        } catch (ReplicaSyncException | TransferException | CancellationException e) {
+        GroupCatchUp attempt = new GroupCatchUp(group, copiesPartly);
+        try (RangeFetch fetch = transfers.open("Catch-up of " + group, history)) {
+            fetch.runOnce(attempt, attempt::fetched);
+            return attempt.missing;
+        } catch (TransferException e) {
             return String.valueOf(e.getMessage());
         }
     }
 
-    private void copyState(
-            ReplicationGroup group, List<TableSchema> tables, Plan plan, ReplicaSync.Pace pace)
-            throws ReplicaSyncException {
-        ReplicaSync sync = transfers.sync();
-        Set<UUID> here = Set.of(cluster.hostId());
-        for (Map.Entry<Set<UUID>, RangeSet> part : plan.bySources().entrySet()) {
-            sync.copyPaxosState(
-                    tables,
-                    part.getValue().ranges(),
-                    new ReplicaSync.Nodes(part.getKey(), here, part.getKey()),
-                    here,
-                    pace);
-            if (group.tables().stream().anyMatch(table -> table.changeLog() != null)) {
-                sync.copyFeedState(part.getKey());
-            }
-        }
+    private boolean isCopied(Part part) {
+        return part.from().isEmpty() || history.hasRowsOf(part);
     }
 
-    /// Whether the plan still holds after each source has reported its state, which gossip may not show yet.
-    private boolean isConfirmed(ReplicationGroup group, Plan plan, Transfer transfer)
-            throws TransferException {
-        Set<UUID> sources = new TreeSet<>();
-        plan.bySources().keySet().forEach(sources::addAll);
-        Set<UUID> ids = Set.copyOf(ids(group));
-        for (TableStore table : transfers.environment().storage().tables()) {
-            if (ids.contains(table.name().id())) {
-                for (UUID source : sources) {
-                    new SSTableReceiver(transfers, transfer, table, source).checkRollback();
-                }
-            }
-        }
-        Function<Member, Copy> reported = each -> transfer.rolledBack().copyOf(each.hostId());
-        return plan.equals(plan(cluster.state(), group, reported));
-    }
+    /// One attempt for a group, which plans again if a source turns out to be rolled back.
+    private final class GroupCatchUp implements RangeFetch.Plan {
+        private final ReplicationGroup group;
+        private final boolean copiesPartly;
+        @Nullable String missing; // as of the last plan
 
-    private void pull(
-            TableSchema table, List<TokenRange> ranges, Set<UUID> sources, ReplicaSync.Pace pace)
-            throws ReplicaSyncException {
-        if (sources.isEmpty() || cluster.state().schema().table(table.id()) == null) {
-            return;
+        GroupCatchUp(ReplicationGroup group, boolean copiesPartly) {
+            this.group = group;
+            this.copiesPartly = copiesPartly;
         }
-        try {
-            puller.pull(table, ranges, sources, null, pace);
-        } catch (ReplicaSyncException e) {
-            // Comparing pages also works around corrupt blocks.
-            LOG.debug("Cannot compare table {} by Merkle trees", table, e);
-            transfers
-                    .sync()
-                    .copyRows(
-                            table.id(),
-                            ranges,
-                            new ReplicaSync.Nodes(sources, Set.of(cluster.hostId()), sources),
-                            pace);
+
+        @Override
+        public List<Part> parts(SourceHealth health) {
+            ClusterState state = cluster.state();
+            ReplicationGroup current = state.schema().group(group.id());
+            if (current == null) {
+                throw new IllegalStateException("it has been dropped or changed meanwhile");
+            }
+            List<Part> parts = plan(state, current, health);
+            missing = missingSource(parts);
+            return missing == null || copiesPartly ? parts : List.of();
+        }
+
+        void fetched(UUID table) {
+            if (missing == null) {
+                complete.add(table);
+            }
         }
     }
 }

@@ -3,6 +3,7 @@ package io.helenus.engine.maintenance.healing;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.maintenance.healing.ShadowedRows.Loss;
 import io.helenus.engine.maintenance.streaming.IncomingSSTables;
+import io.helenus.engine.maintenance.streaming.RangeFetch;
 import io.helenus.engine.maintenance.streaming.SSTableSlice;
 import io.helenus.engine.maintenance.streaming.Transfer;
 import io.helenus.engine.maintenance.streaming.TransferException;
@@ -47,9 +48,10 @@ final class TableHealing implements AutoCloseable {
         this.table = table;
         damaged = damaged(table);
         discarded = discarded(table);
-        transfer = transfers.track("Healing of table " + table);
+        RangeFetch fetch = transfers.open("Healing of table " + table);
+        transfer = fetch.transfer();
         transfer.setTablesLeft(1);
-        refetch = new ReplicaRefetch(transfers, transfer, table);
+        refetch = new ReplicaRefetch(transfers, fetch, table);
         shadowed = new ShadowedRows(transfers, transfer, table, refetch);
     }
 

@@ -5,7 +5,7 @@
 /// | `CorruptionHealer` | hears of damage from storage, heals one table at a time, and retries |
 /// | `TableHealing` | heals the damaged and discarded SSTables of one table |
 /// | `SSTableDamage` | finds the token ranges that an SSTable cannot serve |
-/// | `ReplicaRefetch` | chooses the replicas for those ranges and streams from them |
+/// | `ReplicaRefetch` | fetches those ranges, and tells how far their sources can be relied on |
 /// | `ShadowedRows` | removes the rows that lost tombstones may have shadowed |
 /// | `LiveDataFilter` | copies entries without that data, but with their tombstones |
 /// | `RollbackCatchUp` | copies what a rollback of the whole data directory, or a crash with unsynced writes, has lost ([io.helenus.engine.cluster.lineage]) |

@@ -18,7 +18,7 @@ import java.util.UUID;
 
 /// Chooses, for the ranges that have the same sources, the one that sends SSTables: preferably one in this data centre, then
 /// one that can send files, then one in this rack, then the one with the least to send so far. The same input
-/// gives the same choice.
+/// gives the same choice. For a corrupt receiver, every source sends SSTables.
 final class FileSources {
     /// The ranges of one group whose SSTables come from one source.
     record Assignment(UUID source, List<Part> parts) {}
@@ -28,6 +28,9 @@ final class FileSources {
     private FileSources() {}
 
     static List<Assignment> assign(Transfers transfers, List<Part> parts) {
+        if (!parts.isEmpty() && parts.getFirst().cause().method() == FetchCause.Method.FILES) {
+            return assignAll(parts);
+        }
         ClusterState state = transfers.environment().cluster().state();
         UUID self = transfers.environment().cluster().hostId();
         Set<UUID> impaired =
@@ -51,6 +54,22 @@ final class FileSources {
         return assigned.entrySet().stream()
                 .map(each -> new Assignment(each.getKey().source(), each.getValue()))
                 .toList();
+    }
+
+    /// A source sends its remains separately, and last.
+    private static List<Assignment> assignAll(List<Part> parts) {
+        List<Assignment> assignments = new ArrayList<>();
+        for (boolean areRemains : List.of(false, true)) {
+            Map<UUID, List<Part>> bySource = new LinkedHashMap<>();
+            for (Part part : parts) {
+                for (UUID source :
+                        part.isOfRemains() == areRemains ? part.from() : Set.<UUID>of()) {
+                    bySource.computeIfAbsent(source, _ -> new ArrayList<>()).add(part.only(source));
+                }
+            }
+            bySource.forEach((source, its) -> assignments.add(new Assignment(source, its)));
+        }
+        return assignments;
     }
 
     private static Distance distance(ClusterState state, UUID self, UUID source) {

@@ -16,7 +16,7 @@ public final class QuorumOverlap {
         CORRUPT
     }
 
-    public enum Verdict {
+    enum Verdict {
         /// A further replica could send a write that the sources lack.
         INSUFFICIENT,
         /// Only corrupt replicas may have writes that the sources lack.
@@ -27,8 +27,8 @@ public final class QuorumOverlap {
 
     private QuorumOverlap() {}
 
-    /// @param all the replicas that are left, without the receiver
-    public static Verdict judge(
+    /// @param all the replicas whose copies are left. They may be fewer than the factor, but never more
+    static Verdict judge(
             ReplicationParams replication,
             String datacenter,
             List<Member> all,

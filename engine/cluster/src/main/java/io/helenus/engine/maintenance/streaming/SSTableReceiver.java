@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
 ///
 /// The caller keeps the table from purging tombstones from before [#prepare] until the last [#receive]: a tombstone that
 /// is written in between may cover data that has yet to arrive.
-public final class SSTableReceiver {
+final class SSTableReceiver {
     private static final Logger LOG = LoggerFactory.getLogger(SSTableReceiver.class);
 
     private final Transfers transfers;
@@ -45,7 +45,7 @@ public final class SSTableReceiver {
     private final Queue<RequestWindow> windows = new ConcurrentLinkedQueue<>();
 
     /// What becomes of an SSTable that is cold on the source.
-    public enum ColdMode {
+    enum ColdMode {
         /// It stays on the local disk for now.
         LOCAL,
         /// Its copy goes to the object store at once.
@@ -55,7 +55,7 @@ public final class SSTableReceiver {
     }
 
     /// @param source a host id
-    public SSTableReceiver(Transfers transfers, Transfer transfer, TableStore table, UUID source) {
+    SSTableReceiver(Transfers transfers, Transfer transfer, TableStore table, UUID source) {
         this.transfers = transfers;
         environment = transfers.environment();
         this.transfer = transfer;
@@ -68,7 +68,7 @@ public final class SSTableReceiver {
     /// @param flushes whether it flushes first, so that later calls of [#receive] include every write that it has
     ///     acknowledged
     /// @return the ranges with their sizes, cut so that none exceeds a segment
-    public List<SizedRange> prepare(RangeSet ranges, boolean flushes) throws TransferException {
+    List<SizedRange> prepare(RangeSet ranges, boolean flushes) throws TransferException {
         ByteBuffer request = new Selection(table.name().id(), ranges, !flushes).encode();
         return TransferMessages.decodeSizes(
                 request(Verb.STREAM_PREPARE, request).await().payload());
@@ -93,11 +93,6 @@ public final class SSTableReceiver {
     /// Fetches a segment and adds it to the table: all of it, durably, or nothing.
     ///
     /// @param acceptsIncomplete whether to take what is left on a source that has discarded an SSTable of the ranges
-    public void receive(List<SizedRange> segment, boolean acceptsIncomplete, ColdMode cold)
-            throws TransferException {
-        boolean _ = receive(segment, acceptsIncomplete, cold, null);
-    }
-
     /// @param base null if the table has no views, or if they are to be built again
     /// @return false if nothing was added, because the views need the rows to take the write path
     boolean receive(
@@ -151,8 +146,8 @@ public final class SSTableReceiver {
                 cause);
     }
 
-    /// Updates [Transfer#rolledBack] for this source, without streaming anything.
-    public void checkRollback() throws TransferException {
+    /// Asks the source whether it is rolled back, without streaming anything.
+    void checkRollback() throws TransferException {
         ByteBuffer request = new Selection(table.name().id(), RangeSet.EMPTY, true).encode();
         close(opened(request(Verb.STREAM_OPEN, request).await()).session());
     }
@@ -160,7 +155,7 @@ public final class SSTableReceiver {
     private Opened opened(Message response) {
         Opened opened = Opened.decode(response.payload());
         if (opened.isRolledBack()) {
-            transfer.rolledBack().add(source);
+            transfer.history().noteRollback(source);
         }
         return opened;
     }

@@ -4,9 +4,7 @@ import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.disk.DiskUsage;
 import io.helenus.engine.maintenance.streaming.RangeFetch.Part;
 import io.helenus.engine.maintenance.streaming.TransferException.Reason;
-import io.helenus.engine.replication.sync.ReplicaSync;
 import io.helenus.engine.replication.sync.ReplicaSyncException;
-import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.gossip.ring.RangeSet;
@@ -17,8 +15,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,19 +24,13 @@ import org.slf4j.LoggerFactory;
 final class TableFetch {
     private static final Logger LOG = LoggerFactory.getLogger(TableFetch.class);
 
-    /// As much as a repair segment, for which a replica lists its changed tokens.
-    private static final long COMPARED_BYTES_MAX = 64 << 20;
-
-    /// For so long a comparison is repeated with sources that are up, but lack a repair session or do not respond.
-    private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(30);
-
-    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
-
     private final Transfers transfers;
     private final Transfer transfer;
     private final TableStore table;
     private final UUID source;
     private final List<Part> parts;
+    private final FetchCause.Method method;
+    private final FetchedRanges fetched;
     private final SSTableReceiver receiver;
     private @Nullable List<Step> steps; // that are left; null before they are planned
     private boolean hasSourceFlushed;
@@ -71,6 +61,8 @@ final class TableFetch {
         this.table = table;
         this.source = source;
         this.parts = parts;
+        method = parts.getFirst().cause().method();
+        fetched = transfer.history().rowsOf(table);
         receiver = new SSTableReceiver(transfers, transfer, table, source);
     }
 
@@ -90,14 +82,32 @@ final class TableFetch {
         return source;
     }
 
-    /// Makes the source flush, and plans the segments. Only the first successful call does anything.
+    /// Plans the segments of the ranges that earlier attempts have left. Only the first successful call does anything.
     void prepare() throws TransferException {
         if (steps != null) {
             return;
         }
-        RangeSet all =
-                new RangeSet(parts.stream().flatMap(part -> part.ranges().stream()).toList());
-        List<SizedRange> there = flushAndMeasure(all);
+        RangeSet left = parts.stream().map(fetched::left).reduce(RangeSet.EMPTY, RangeSet::plus);
+        if (left.isEmpty()) {
+            steps = List.of();
+            return;
+        }
+        steps =
+                switch (method) {
+                    case FILES_AND_ROWS -> stepsByPresence(flushAndMeasure(left));
+                    case ROWS -> stepsOf(SizedRange.measure(table, left.ranges()), true);
+                    case FILES -> stepsOf(receiver.prepare(left, true), false);
+                };
+    }
+
+    private static List<Step> stepsOf(List<SizedRange> ranges, boolean areMostlyHere) {
+        List<Step> planned = new ArrayList<>();
+        SizedRange.segments(ranges).forEach(each -> planned.add(new Step(each, areMostlyHere)));
+        return planned;
+    }
+
+    /// @param there the sizes on the source
+    private List<Step> stepsByPresence(List<SizedRange> there) {
         List<SizedRange> here =
                 SizedRange.measure(table, there.stream().map(SizedRange::range).toList());
         List<SizedRange> absent = new ArrayList<>();
@@ -111,10 +121,9 @@ final class TableFetch {
                                     || hasColdData(here.get(i).range()));
             (isMostlyHere ? present : absent).add(there.get(i));
         }
-        List<Step> planned = new ArrayList<>();
-        SizedRange.segments(present).forEach(segment -> planned.add(new Step(segment, true)));
-        SizedRange.segments(absent).forEach(segment -> planned.add(new Step(segment, false)));
-        steps = planned;
+        List<Step> planned = stepsOf(present, true);
+        planned.addAll(stepsOf(absent, false));
+        return planned;
     }
 
     /// The estimate for a cold SSTable also counts a block that merely spans the range.
@@ -208,6 +217,10 @@ final class TableFetch {
     }
 
     void run() throws TransferException, ReplicaSyncException {
+        if (method == FetchCause.Method.FILES) {
+            receiveAllFiles();
+            return;
+        }
         while (!steps().isEmpty()) {
             Step step = steps().getFirst();
             boolean hasViews = table.followers() != null;
@@ -223,6 +236,31 @@ final class TableFetch {
             }
             compare(step);
             steps().removeFirst();
+        }
+    }
+
+    private void receiveAllFiles() throws TransferException {
+        Part any = parts.getFirst();
+        // The object store may be the cause of the damage, so the rows stay local if they fit.
+        SSTableReceiver.ColdMode cold =
+                transfers.hasSpaceFor(bytesLeft())
+                        ? SSTableReceiver.ColdMode.LOCAL
+                        : SSTableReceiver.ColdMode.UPLOADED;
+        try {
+            while (!steps().isEmpty()) {
+                List<SizedRange> segment = steps().getFirst().segment;
+                boolean _ = receiver.receive(segment, any.isOfRemains(), cold, null);
+                fetched.add(any, SizedRange.ranges(segment));
+                bytesDone += SizedRange.bytes(segment);
+                steps().removeFirst();
+            }
+        } catch (TransferException e) {
+            if (any.isOfRemains()) {
+                transfer.history().retryCorruptSources(); // one of them may have healed by now
+            } else if (e.reason() == Reason.CORRUPT) {
+                transfer.history().noteCorruption(source);
+            }
+            throw e;
         }
     }
 
@@ -264,133 +302,22 @@ final class TableFetch {
 
     /// Writes the rows that this node lacks and a source has outside the SSTables that it has sent.
     private void compare(Step step) throws TransferException, ReplicaSyncException {
-        RangeSet segment = SizedRange.ranges(step.segment);
         long estimate = step.hasFiles ? 0 : SizedRange.bytes(step.segment);
-        Set<UUID> here = Set.of(transfers.environment().cluster().hostId());
+        boolean hasAllOfSource = step.hasFiles && hasSourceFlushed;
         try (SegmentProgress progress = new SegmentProgress(transfer, estimate)) {
             for (Part part : parts) {
-                List<TokenRange> ranges = segment.intersect(new RangeSet(part.ranges())).ranges();
                 Set<UUID> sources = new LinkedHashSet<>(part.from());
-                if (step.hasFiles && hasSourceFlushed) {
+                if (hasAllOfSource) {
                     sources.remove(source);
                 }
-                ReplicaSync.Pace pace = pace(progress);
-                boolean differsLittle = (step.hasFiles && hasSourceFlushed) || step.isMostlyHere;
-                if (differsLittle && !ranges.isEmpty() && !sources.isEmpty()) {
-                    ranges = pullSingleRows(step, part, sources, pace).ranges();
-                }
-                if (!ranges.isEmpty() && !sources.isEmpty()) {
-                    transfers
-                            .sync()
-                            .copyRows(
-                                    table.name().id(),
-                                    ranges,
-                                    new ReplicaSync.Nodes(sources, here, part.fallback()),
-                                    pace);
-                }
+                new RowComparison(transfers, transfer, table, part, sources, progress)
+                        .run(
+                                step.segment,
+                                hasAllOfSource || step.isMostlyHere,
+                                hasAllOfSource && part.isPending() ? source : null);
             }
             progress.complete();
         }
         bytesDone += estimate;
-    }
-
-    private ReplicaSync.Pace pace(SegmentProgress progress) {
-        ReplicaSync.Pace pace = RangeFetch.pace(transfer, progress);
-        return (bytes, mutations) -> {
-            if (mutations > 0 && table.followers() != null) {
-                transfer.noteViewUpdates();
-            }
-            pace.passed(bytes, mutations);
-        };
-    }
-
-    /// @return the ranges in which pages have to be compared instead, which also works around corrupt blocks
-    private RangeSet pullSingleRows(Step step, Part part, Set<UUID> sources, ReplicaSync.Pace pace)
-            throws TransferException {
-        RowPuller puller = transfers.puller();
-        TableSchema schema =
-                transfers.environment().cluster().state().schema().table(table.name().id());
-        RangeSet ofPart = new RangeSet(part.ranges());
-        if (puller == null || schema == null) {
-            return SizedRange.ranges(step.segment).intersect(ofPart);
-        }
-        UUID copied = step.hasFiles && hasSourceFlushed && part.isPending() ? source : null;
-        List<RangeSet> pieces =
-                SizedRange.pieces(step.segment, COMPARED_BYTES_MAX).stream()
-                        .map(ofPart::intersect)
-                        .filter(piece -> !piece.isEmpty())
-                        .toList();
-        Set<RangeSet> done = ConcurrentHashMap.newKeySet();
-        ParallelTasks.Action<RangeSet> pull =
-                piece -> {
-                    if (compareTrees(
-                            sources,
-                            () -> puller.pull(schema, piece.ranges(), sources, copied, pace))) {
-                        done.add(piece);
-                    }
-                };
-        int extra = transfers.extraComparisons().drainPermits();
-        try {
-            ParallelTasks.runUntilFailure(
-                    transfers.environment().workers(), 1 + extra, pieces, pull);
-        } catch (TransferException e) {
-            if (!(e.getCause() instanceof ReplicaSyncException)) {
-                throw e;
-            }
-            LOG.debug("{}: cannot compare table {} by Merkle trees", transfer, table, e);
-        } finally {
-            transfers.extraComparisons().release(extra);
-        }
-        return new RangeSet(
-                pieces.stream()
-                        .filter(piece -> !done.contains(piece))
-                        .flatMap(piece -> piece.ranges().stream())
-                        .toList());
-    }
-
-    @FunctionalInterface
-    private interface Comparison {
-        void run() throws ReplicaSyncException;
-    }
-
-    /// @return false if a node cannot read the piece
-    /// @throws TransferException if a source stays unreachable, so that the other pieces would fail too
-    private boolean compareTrees(Set<UUID> sources, Comparison comparison)
-            throws TransferException {
-        while (true) {
-            transfer.requireWanted();
-            try {
-                comparison.run();
-                transfer.unreachableSince.remove(sources);
-                return true;
-            } catch (ReplicaSyncException e) {
-                if (e.reason() != ReplicaSyncException.Reason.UNREACHABLE) {
-                    LOG.debug(
-                            "{}: cannot compare a part of table {} by Merkle trees",
-                            transfer,
-                            table,
-                            e);
-                    return false;
-                }
-                long now = transfers.environment().nanoTime().getAsLong();
-                long waited =
-                        now
-                                - transfer.unreachableSince.computeIfAbsent(
-                                        Set.copyOf(sources), _ -> now);
-                if (waited >= RETRY_NANOS || !areUp(sources)) {
-                    throw TransferException.of(e);
-                }
-            }
-            transfers.environment().timer().sleep(PAUSE_NANOS);
-        }
-    }
-
-    private boolean areUp(Set<UUID> sources) throws TransferException {
-        for (UUID each : sources) {
-            if (!transfers.isUp(SourceRequest.node(transfers, each).endpoint())) {
-                return false;
-            }
-        }
-        return true;
     }
 }

@@ -22,7 +22,7 @@ public final class Transfer implements AutoCloseable {
 
     private final Transfers transfers;
     private final String operation;
-    private final RolledBackSources rolledBack;
+    private final FetchHistory history;
     private volatile boolean isCancelled;
     private volatile boolean hasViewUpdates;
     private volatile BooleanSupplier isPlanCurrent = () -> true;
@@ -43,10 +43,10 @@ public final class Transfer implements AutoCloseable {
     private @Nullable Stall stall; // as of the latest failure
     private long stalledAtNanos;
 
-    Transfer(Transfers transfers, String operation) {
+    Transfer(Transfers transfers, String operation, FetchHistory history) {
         this.transfers = transfers;
         this.operation = operation;
-        rolledBack = new RolledBackSources(transfers.environment());
+        this.history = history;
         receiveRate = new RecentRate(now());
     }
 
@@ -54,8 +54,8 @@ public final class Transfer implements AutoCloseable {
         return transfers.environment().nanoTime().getAsLong();
     }
 
-    public RolledBackSources rolledBack() {
-        return rolledBack;
+    public FetchHistory history() {
+        return history;
     }
 
     synchronized IncomingRuns runsOf(TableStore table) {
@@ -71,15 +71,17 @@ public final class Transfer implements AutoCloseable {
         hasViewUpdates = true;
     }
 
-    /// Whether it has written rows to a table with materialized views.
-    boolean hasViewUpdates() {
-        return hasViewUpdates;
+    /// Whether it has written rows to a table with materialized views since the last call. Call it while nothing is written.
+    boolean takeViewUpdates() {
+        boolean had = hasViewUpdates;
+        hasViewUpdates = false;
+        return had;
     }
 
     /// Starts an attempt, and with it a new estimate of the remaining time.
     ///
     /// @param done bytes that earlier attempts have completed
-    public synchronized void begin(long done, long left) {
+    synchronized void begin(long done, long left) {
         bytesDone = done;
         bytesTotal = done + left;
         receiveRate = new RecentRate(now());

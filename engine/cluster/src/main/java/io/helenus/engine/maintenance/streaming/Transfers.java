@@ -4,11 +4,9 @@ import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.NodeState;
 import io.helenus.engine.cluster.disk.DiskLevel;
 import io.helenus.engine.cluster.disk.DiskUsage;
-import io.helenus.engine.cluster.health.Impairment;
 import io.helenus.engine.cluster.messaging.Messenger;
 import io.helenus.engine.cluster.messaging.ResponseHandler;
 import io.helenus.engine.cluster.messaging.Verb;
-import io.helenus.engine.maintenance.streaming.QuorumOverlap.Copy;
 import io.helenus.engine.maintenance.streaming.TransferException.Reason;
 import io.helenus.engine.replication.sync.ReplicaSync;
 import io.helenus.engine.storage.TableStore;
@@ -16,7 +14,6 @@ import io.helenus.engine.storage.budget.DataVolume;
 import io.helenus.engine.util.budget.ByteBudget;
 import io.helenus.engine.util.throttle.Throttle;
 import io.helenus.gossip.Endpoint;
-import io.helenus.gossip.ring.Member;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -102,13 +99,6 @@ public final class Transfers implements AutoCloseable {
         return openRuns;
     }
 
-    /// According to gossip.
-    public Copy copyOf(Member replica) {
-        return environment.health().has(replica, Impairment.ROLLED_BACK)
-                ? Copy.ROLLED_BACK
-                : Copy.COMPLETE;
-    }
-
     public VerificationCheck verification() {
         return verification;
     }
@@ -121,17 +111,17 @@ public final class Transfers implements AutoCloseable {
     ///
     /// @param operation its name for operators, such as `Rebuild`
     public RangeFetch open(String operation) {
-        return new RangeFetch(this, track(operation));
+        return open(operation, new FetchHistory(environment));
     }
 
-    /// Lists an operation that uses an [SSTableReceiver] directly.
-    public Transfer track(String operation) {
-        Transfer transfer = new Transfer(this, operation);
+    /// The same for an operation that continues an earlier one.
+    public RangeFetch open(String operation, FetchHistory history) {
+        Transfer transfer = new Transfer(this, operation, history);
         running.add(transfer);
         if (isClosed) {
             transfer.cancel();
         }
-        return transfer;
+        return new RangeFetch(this, transfer);
     }
 
     void closed(Transfer transfer) {

@@ -1,15 +1,17 @@
 /// Streaming between nodes: a node fetches token ranges as its sources' SSTables, or as blocks of them. [io.helenus.engine.maintenance.topology]
-/// decides which ranges move, and [io.helenus.engine.maintenance.healing] refetches damaged ones. Bulk loading is in
+/// decides which ranges move, and [io.helenus.engine.maintenance.healing] which ones a node has lost. Both get their sources from `SourcePlanner`. Bulk loading is in
 /// [io.helenus.engine.server.bulkload].
 ///
 /// | class | job |
 /// |---|---|
 /// | `Transfers` | the entry point: starts transfers, registers the verbs, reports progress |
-/// | `RangeFetch` | fetches ranges of keyspaces with their Paxos state, and retries |
-/// | `RolledBackSources` | adds the other replicas where a source is catching up after a rollback |
+/// | `SourcePlanner` | chooses the `Sources` of ranges, given the `FetchCause` and the `SourceHealth` |
+/// | `RangeFetch` | runs every plan: fetches the ranges with their Paxos state |
+/// | `FetchHistory`, `FetchedRanges` | what earlier attempts have copied, and which sources are rolled back or corrupt |
 /// | `FileSources` | chooses the source of each range's SSTables |
 /// | `StreamLimits`, `ParallelTasks`, `RequestQueue` | how many sources, files and reads run at a time; run them on the receiver, and on the source |
 /// | `TableFetch` | one table from one source: decides between files and rows for each segment |
+/// | `RowComparison` | compares a segment with its sources, and writes the rows that are missing |
 /// | `SSTableReceiver`, `SSTableSender` | the two sides of the protocol; `TransferMessages` has its payloads |
 /// | `OutgoingFile`, `OfferedFile` | one file of a segment on its source, and its description for the receiver |
 /// | `FileReceiver`, `SourceRequest`, `RequestWindow` | receive one file, with as many requests ahead as the link needs |
@@ -35,6 +37,12 @@
 /// 4. If a range has further sources, the receiver compares it with them and writes the rows that it lacks: by Merkle
 ///    trees (`RowPuller`), or by digests of pages if that fails. A pending replica compares only the partitions that have
 ///    changed since the sources were last repaired together.
+///
+/// A catch-up after a rollback or a crash only compares. Healing takes the SSTables of every source, and does not compare. Neither
+/// healing nor the catch-up after a crash copies Paxos state.
+///
+/// Each attempt is planned anew, and fetches what earlier ones have left. A source that turns out to be rolled back ends the attempt's
+/// plan. Where a plan leaves out a replica, the receiver asks the sources for their state first, because gossip may be late.
 ///
 /// Of a whole cold file, only the stub and the index parts move, and both nodes refer to the same object. That needs the same
 /// store and encryption key, and healing never does it. Otherwise the file's blocks move, and their copy goes to the object store before

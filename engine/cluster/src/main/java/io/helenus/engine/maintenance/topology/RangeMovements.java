@@ -6,7 +6,6 @@ import io.helenus.engine.cluster.Handover;
 import io.helenus.engine.cluster.NodeOperation;
 import io.helenus.engine.cluster.NodeState;
 import io.helenus.engine.cluster.OperationKind;
-import io.helenus.engine.cluster.health.Capability;
 import io.helenus.engine.cluster.messaging.Message;
 import io.helenus.engine.cluster.messaging.Messenger;
 import io.helenus.engine.cluster.messaging.Timer;
@@ -79,24 +78,13 @@ public final class RangeMovements {
                             operation(state, subject),
                             epoch,
                             state,
-                            () ->
+                            health ->
                                     new StreamPlan(state, subject)
                                             .of(
                                                     cluster.hostId(),
-                                                    this::isUp,
-                                                    this::canStream,
-                                                    transfers::copyOf));
-        }
-
-        private boolean canStream(Member source) {
-            return transfers.environment().health().can(source, Capability.STREAM);
-        }
-
-        private boolean isUp(Endpoint endpoint) {
-            ClusterNode self = cluster.state().node(cluster.hostId());
-            return isSubjectUp && endpoint.equals(subject.endpoint())
-                    || self != null && self.endpoint().equals(endpoint)
-                    || transfers.isUp(endpoint);
+                                                    isSubjectUp
+                                                            ? health.assumingUp(subject.hostId())
+                                                            : health));
         }
     }
 

@@ -9,7 +9,6 @@ import io.helenus.engine.maintenance.streaming.TransferProgress;
 import io.helenus.engine.maintenance.streaming.Transfers;
 import java.util.List;
 import java.util.concurrent.Executor;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,7 +29,7 @@ final class RangeStreamer {
 
     private final long epoch;
     private final ClusterState state;
-    private final Supplier<List<RangeFetch.Part>> plan;
+    private final RangeFetch.Plan plan;
     private final RangeFetch fetch;
     private final Executor workers;
     private Phase phase = Phase.IDLE; // guarded by this
@@ -43,12 +42,12 @@ final class RangeStreamer {
             String operation,
             long epoch,
             ClusterState state,
-            Supplier<List<RangeFetch.Part>> plan) {
+            RangeFetch.Plan plan) {
         this.epoch = epoch;
         this.state = state;
         this.plan =
-                () -> {
-                    List<RangeFetch.Part> parts = plan.get();
+                health -> {
+                    List<RangeFetch.Part> parts = plan.parts(health);
                     cleanup.dropStaleRows(parts);
                     return parts;
                 };

@@ -5,8 +5,11 @@ import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.InvalidTransformationException;
 import io.helenus.engine.cluster.OperationChecks;
+import io.helenus.engine.cluster.health.Impairment;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
+import io.helenus.engine.maintenance.streaming.QuorumOverlap;
 import io.helenus.engine.maintenance.streaming.RangeFetch;
+import io.helenus.engine.maintenance.streaming.SourceHealth;
 import io.helenus.engine.maintenance.streaming.TransferException;
 import io.helenus.engine.schema.ReplicationGroup;
 import io.helenus.engine.storage.metadatalog.MetadataFiles;
@@ -82,7 +85,7 @@ public final class Rebuild {
         if (state.relocations().isEmpty()) {
             OperationChecks.requireNoOperation(state, "rebuild");
             try {
-                var _ = plan.parts(isUp);
+                var _ = plan.parts(health());
             } catch (IllegalStateException e) {
                 throw new InvalidTransformationException(String.valueOf(e.getMessage()));
             }
@@ -92,6 +95,17 @@ public final class Rebuild {
         }
         files.replace(FILE, request.encode());
         return launch(request);
+    }
+
+    /// Enough to refuse a command at once. Streaming may not have started on this node yet.
+    private SourceHealth health() {
+        ClusterState state = cluster.state();
+        return new SourceHealth(
+                replica -> {
+                    ClusterNode node = state.node(replica.hostId());
+                    return node != null && isUp.test(node) ? null : Impairment.DOWN;
+                },
+                _ -> QuorumOverlap.Copy.COMPLETE);
     }
 
     /// Resumes the rebuild that an earlier process did not finish, if there is one.
@@ -134,7 +148,7 @@ public final class Rebuild {
         Exception failure = null;
         boolean isOver = true;
         try (RangeFetch fetch = run.fetch) {
-            fetch.run(() -> parts(run));
+            fetch.run(health -> parts(run, health));
             LOG.info("The rebuild of keyspaces {} is complete", run.result.rebuilt());
         } catch (TransferException | RuntimeException e) {
             // Any other cancellation is the node's shutdown.
@@ -164,14 +178,14 @@ public final class Rebuild {
         }
     }
 
-    private List<RangeFetch.Part> parts(Run run) {
+    private List<RangeFetch.Part> parts(Run run, SourceHealth health) {
         ClusterState state = cluster.state();
         if (state.nextToMove() != null || !state.relocations().isEmpty()) {
             throw new IllegalStateException(
                     "waiting for a topology or replication change to finish");
         }
         RebuildPlan plan = plan(state, run.request);
-        List<RangeFetch.Part> parts = plan.parts(run.fetch::canStreamFrom);
+        List<RangeFetch.Part> parts = plan.parts(health);
         run.result = result(plan, parts);
         // Rows that arrive after the cleanup of their range would stay, and outlive their deletion.
         run.fetch.replanUnless(() -> hasSameReplicas(state, cluster.state()));

@@ -4,26 +4,24 @@ import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.InvalidTransformationException;
 import io.helenus.engine.cluster.placement.OwnedRanges;
+import io.helenus.engine.maintenance.streaming.FetchCause;
 import io.helenus.engine.maintenance.streaming.RangeFetch;
+import io.helenus.engine.maintenance.streaming.SourceHealth;
+import io.helenus.engine.maintenance.streaming.SourcePlanner;
 import io.helenus.engine.schema.ReplicationGroup;
 import io.helenus.gossip.ring.Member;
-import io.helenus.gossip.ring.Placement;
 import io.helenus.gossip.ring.RangeSet;
 import io.helenus.gossip.ring.TokenRange;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.UUID;
-import java.util.function.Predicate;
 
-/// The ranges that a rebuild streams to this node, and their sources, for one cluster state. Most messages begin
+/// The ranges that a rebuild streams to this node, and the sources that it permits, for one cluster state. Most messages begin
 /// as Cassandra's do. Planning throws `InvalidTransformationException`
 /// if the request names something that does not exist or contradicts itself
 record RebuildPlan(ClusterState state, ClusterNode self, RebuildRequest request) {
+    private static final String NO_SOURCES = "Unable to find sufficient sources for streaming";
 
     public RebuildPlan {
         requireDataCenter(state, self, request);
@@ -60,25 +58,35 @@ record RebuildPlan(ClusterState state, ClusterNode self, RebuildRequest request)
     /// keyspace.
     ///
     /// @throws InvalidTransformationException if a requested range is not this node's, or has no source
-    /// @throws IllegalStateException if all sources of a range are down
-    List<RangeFetch.Part> parts(Predicate<ClusterNode> isUp) {
+    /// @throws IllegalStateException if a required source cannot stream
+    List<RangeFetch.Part> parts(SourceHealth health) {
         List<RangeFetch.Part> parts = new ArrayList<>();
         requireOwned(groups());
         for (ReplicationGroup group : groups()) {
-            Placement placement = state.readPlacement(state.readBy(group));
-            Map<Set<UUID>, List<TokenRange>> bySources = new LinkedHashMap<>();
-            for (int i = 0; i < placement.rangeCount(); i++) {
-                List<TokenRange> wanted = requested(placement.range(i));
-                if (!wanted.isEmpty() && placement.naturalOfRange(i).contains(self.hostId())) {
-                    Set<UUID> sources = sources(group, placement, i, isUp);
-                    bySources.computeIfAbsent(sources, _ -> new ArrayList<>()).addAll(wanted);
+            for (RangeFetch.Part part : plan(group, health)) {
+                if (!part.from().isEmpty()) {
+                    parts.add(part);
+                } else if (!request.keyspace().isEmpty() && group.owner() == null) {
+                    throw new InvalidTransformationException(
+                            "%s range %s in %s: none of its other replicas is a permitted source"
+                                    .formatted(NO_SOURCES, part.ranges().getFirst(), group));
                 }
             }
-            bySources.remove(Set.of());
-            bySources.forEach((sources, ranges) ->
-                    parts.add(new RangeFetch.Part(group, ranges, sources, sources, false)));
         }
         return parts;
+    }
+
+    private List<RangeFetch.Part> plan(ReplicationGroup group, SourceHealth health) {
+        RangeSet wanted =
+                request.ranges().isEmpty() ? RangeSet.ALL : new RangeSet(request.ranges());
+        var fetch = new RangeFetch.Request(FetchCause.REBUILD, state, group);
+        try {
+            return new SourcePlanner(fetch, self.hostId(), health, this::isSource)
+                    .planOwned(wanted);
+        } catch (IllegalStateException e) {
+            throw new IllegalStateException(
+                    "%s %s: %s".formatted(NO_SOURCES, group, e.getMessage()), e);
+        }
     }
 
     /// The groups that the request covers, and that have something to stream.
@@ -105,46 +113,9 @@ record RebuildPlan(ClusterState state, ClusterNode self, RebuildRequest request)
         }
     }
 
-    /// The parts of a range that the request asks for.
-    private List<TokenRange> requested(TokenRange range) {
-        if (request.ranges().isEmpty()) {
-            return List.of(range);
-        }
-        return RangeSet.of(range).intersect(new RangeSet(request.ranges())).ranges();
-    }
-
-    private Set<UUID> sources(
-            ReplicationGroup group, Placement placement, int index, Predicate<ClusterNode> isUp) {
-        List<Member> permitted =
-                placement.naturalOfRange(index).members().stream().filter(this::isSource).toList();
-        Set<UUID> live = new TreeSet<>();
-        for (Member member : permitted) {
-            ClusterNode node = state.node(member.hostId());
-            if (node != null && isUp.test(node)) {
-                live.add(member.hostId());
-            }
-        }
-        if (live.isEmpty()) {
-            String text =
-                    "Unable to find sufficient sources for streaming range %s in %s"
-                            .formatted(placement.range(index), group);
-            if (!permitted.isEmpty()) {
-                throw new IllegalStateException(
-                        "%s: %s are down or behind in the cluster metadata"
-                                .formatted(text, permitted));
-            }
-            if (!request.keyspace().isEmpty() && group.owner() == null) {
-                throw new InvalidTransformationException(
-                        "%s: none of its other replicas is a permitted source".formatted(text));
-            }
-        }
-        return live;
-    }
-
     private boolean isSource(Member member) {
         String dataCenter = member.location().dataCenter();
-        return !member.hostId().equals(self.hostId())
-                && (request.sources().isEmpty() || request.sources().contains(member.hostId()))
+        return (request.sources().isEmpty() || request.sources().contains(member.hostId()))
                 && (request.sourceDataCenter().isEmpty()
                         || request.sourceDataCenter().equals(dataCenter))
                 && !(request.excludesLocalDataCenter()

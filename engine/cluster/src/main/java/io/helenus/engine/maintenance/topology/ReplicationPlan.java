@@ -1,25 +1,25 @@
 package io.helenus.engine.maintenance.topology;
 
 import io.helenus.engine.cluster.ClusterState;
-import io.helenus.engine.maintenance.streaming.QuorumOverlap;
+import io.helenus.engine.maintenance.streaming.FetchCause;
 import io.helenus.engine.maintenance.streaming.RangeFetch;
+import io.helenus.engine.maintenance.streaming.SourceHealth;
+import io.helenus.engine.maintenance.streaming.SourcePlanner;
 import io.helenus.engine.schema.ReplicationGroup;
-import io.helenus.engine.schema.TableSchema;
 import io.helenus.gossip.ring.Member;
 import io.helenus.gossip.ring.Placement;
 import io.helenus.gossip.ring.RangeMovement;
-import io.helenus.gossip.ring.TokenRange;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
-/// Which nodes fetch which ranges of a group whose replication has changed, and from where. Immutable.
+/// Which nodes fetch which ranges of a group whose replication has changed. Immutable.
 ///
 /// | round | node | sources |
 /// |---|---|---|
@@ -27,21 +27,25 @@ import java.util.UUID;
 /// | 1 | a replica that stays, if another one goes | the other old replicas: the new quorums need not overlap the old ones |
 /// | 2 | a further replica in a data centre that had none | the first one there, so that the range crosses the link once |
 ///
-/// Dead nodes are left out where that loses no write that a quorum has acknowledged:
+/// A range that loses a replica waits for all its old and new replicas, so that no copy is deleted before the new replicas have every
+/// write. Any other range can do without dead nodes:
 ///
 /// | dead node | is left out if |
 /// |---|---|
-/// | a source | the other old replicas overlap every old quorum, and every local one of the data centres that keep replicas; for a global table with its own replication, of all |
-/// | a replica that stays | also, the live new replicas are a quorum, in all and in its data centre; repair updates it later |
+/// | a source | the other old replicas overlap every old quorum ([SourcePlanner]) |
+/// | a replica that stays | the live new replicas are a quorum, in all and in its data centre; repair updates it later |
 /// | a new replica | never, because it would serve reads without any rows |
 ///
-/// A source that is written off is always left out: the operator has accepted the loss of its writes.
+/// A node that is written off does not count as a replica that is lost: the operator has accepted the loss of its writes.
 final class ReplicationPlan {
     static final int ROUNDS = 2;
 
-    private record Sources(Set<UUID> from, Set<UUID> fallback, boolean isPending) {}
-
-    private record Fetch(int round, Member target, TokenRange range, Sources sources) {}
+    /// @param relay the source in round 2; null in round 1
+    private record Fetch(Member target, RangeMovement movement, @Nullable Member relay) {
+        int round() {
+            return relay == null ? 1 : 2;
+        }
+    }
 
     private final ClusterState state;
     private final ReplicationGroup group;
@@ -81,61 +85,30 @@ final class ReplicationPlan {
 
     /// @param losesReplica whether the replicas that stay have to fetch from each other
     private void add(RangeMovement movement, boolean losesReplica) {
-        Set<UUID> old = new LinkedHashSet<>();
-        sources(movement).forEach(member -> old.add(member.hostId()));
-        Map<String, UUID> relays = new TreeMap<>(); // by data centre
+        List<Member> old = movement.before().members().stream().filter(this::isKept).toList();
+        Map<String, Member> relays = new TreeMap<>(); // by data centre
         for (Member target : movement.after()) {
             boolean isNew = !movement.before().contains(target.hostId());
-            if (!isNew && !old.contains(target.hostId()) && hasQuorumsWithout(target, movement)) {
+            boolean hasSource = old.stream().anyMatch(each -> !each.equals(target));
+            if (!hasSource || (!isNew && isDispensable(target, movement))) {
                 continue;
             }
-            Set<UUID> from = new LinkedHashSet<>(old);
-            from.remove(target.hostId());
             String datacenter = target.location().dataCenter();
-            UUID relay =
+            Member relay =
                     movement.before().countIn(datacenter) == 0
-                            ? relays.putIfAbsent(datacenter, target.hostId())
+                            ? relays.putIfAbsent(datacenter, target)
                             : null;
-            if (from.isEmpty()) {
-                continue;
-            }
-            if (relay != null) {
-                fetches.add(
-                        new Fetch(
-                                2,
-                                target,
-                                movement.range(),
-                                new Sources(Set.of(relay), with(old, relay), true)));
-            } else if (isNew || losesReplica) {
-                fetches.add(new Fetch(1, target, movement.range(), new Sources(from, old, isNew)));
+            if (isNew || losesReplica) {
+                fetches.add(new Fetch(target, movement, relay));
             }
         }
     }
 
-    private List<Member> sources(RangeMovement movement) {
-        List<Member> all =
-                movement.before().members().stream()
-                        .filter(each -> !state.operations().isWrittenOff(each.hostId()))
-                        .toList();
-        List<Member> live = all.stream().filter(this::isLive).toList();
-        boolean suffice =
-                (keepsEveryLocalWrite() ? all : movement.after().members())
-                        .stream()
-                                .map(each ->
-                                        QuorumOverlap.judge(
-                                                state.readBy(group),
-                                                each.location().dataCenter(),
-                                                all,
-                                                live,
-                                                _ -> QuorumOverlap.Copy.COMPLETE))
-                                .allMatch(QuorumOverlap.Verdict.SUFFICIENT::equals);
-        return suffice ? live : all;
-    }
-
-    /// A global table acknowledges writes at a local quorum, and a region that it leaves erases them.
-    private boolean keepsEveryLocalWrite() {
-        TableSchema owner = group.owner();
-        return owner != null && owner.options().dynamodb().isRegional();
+    private boolean isDispensable(Member staying, RangeMovement movement) {
+        boolean deletesCopies = movement.lost().members().stream().anyMatch(this::isKept);
+        return !isLive(staying)
+                && !(deletesCopies && isKept(staying))
+                && hasQuorumsWithout(staying, movement);
     }
 
     private boolean hasQuorumsWithout(Member absent, RangeMovement movement) {
@@ -151,13 +124,11 @@ final class ReplicationPlan {
     }
 
     private boolean isLive(Member member) {
-        return !dead.contains(member.hostId()) && !state.operations().isWrittenOff(member.hostId());
+        return !dead.contains(member.hostId()) && isKept(member);
     }
 
-    private static Set<UUID> with(Set<UUID> some, UUID more) {
-        Set<UUID> all = new LinkedHashSet<>(some);
-        all.add(more);
-        return all;
+    private boolean isKept(Member member) {
+        return !state.operations().isWrittenOff(member.hostId());
     }
 
     /// The nodes that fetch something in a round, by host id.
@@ -171,24 +142,24 @@ final class ReplicationPlan {
         return targets;
     }
 
-    List<RangeFetch.Part> of(UUID hostId, int round) {
-        Map<Sources, List<TokenRange>> bySources = new LinkedHashMap<>();
+    /// @throws IllegalStateException if a required source cannot stream
+    List<RangeFetch.Part> of(UUID hostId, int round, SourceHealth health) {
+        List<RangeMovement> direct = new ArrayList<>();
+        Map<Member, List<RangeMovement>> byRelay = new LinkedHashMap<>();
         for (Fetch fetch : fetches) {
             if (fetch.round() == round && fetch.target().hostId().equals(hostId)) {
-                bySources
-                        .computeIfAbsent(fetch.sources(), _ -> new ArrayList<>())
-                        .add(fetch.range());
+                Member relay = fetch.relay();
+                (relay == null ? direct : byRelay.computeIfAbsent(relay, _ -> new ArrayList<>()))
+                        .add(fetch.movement());
             }
         }
-        List<RangeFetch.Part> parts = new ArrayList<>();
-        bySources.forEach((sources, ranges) ->
-                parts.add(
-                        new RangeFetch.Part(
-                                group,
-                                ranges,
-                                sources.from(),
-                                sources.fallback(),
-                                sources.isPending())));
+        SourcePlanner planner =
+                new SourcePlanner(
+                        new RangeFetch.Request(FetchCause.REPLICATION_CHANGE, state, group),
+                        hostId,
+                        health.awaiting(this::isLive));
+        List<RangeFetch.Part> parts = new ArrayList<>(planner.planMoved(direct));
+        byRelay.forEach((relay, its) -> parts.addAll(planner.planRelayed(its, relay)));
         return parts;
     }
 }

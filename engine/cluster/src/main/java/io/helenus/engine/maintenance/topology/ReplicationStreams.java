@@ -24,15 +24,11 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Streams a group whose replication has changed: starts the rounds of its [ReplicationPlan] on their nodes and polls
 /// them. Also serves those requests on this node. Any thread.
 final class ReplicationStreams {
-    private static final Logger LOG = LoggerFactory.getLogger(ReplicationStreams.class);
-
-    /// A node that only restarts is waited for, because it may have the only copy of a write at `ONE`.
+    /// A node that only restarts is waited for, so that the new replicas also get the writes at `ONE` that only it has.
     private static final long DEAD_AFTER_NANOS = TimeUnit.SECONDS.toNanos(15);
 
     private record Round(String group, int number) {}
@@ -57,8 +53,7 @@ final class ReplicationStreams {
     ///
     /// @throws IOException if streaming is blocked, or the ring or the replication has changed again
     void stream(ClusterState state, ReplicationGroup group) throws IOException {
-        Set<UUID> dead = deadNodes();
-        ReplicationPlan plan = new ReplicationPlan(state, group, dead);
+        ReplicationPlan plan = new ReplicationPlan(state, group, deadNodes());
         for (int number = 1; number <= ReplicationPlan.ROUNDS; number++) {
             Round round = new Round(group.id(), number);
             var _ =
@@ -68,13 +63,13 @@ final class ReplicationStreams {
                                     member -> new Poll(state, group, round, member)));
         }
         errors.remove(group.id());
-        if (!dead.isEmpty()) {
-            LOG.warn(
-                    "The replication change of {} has not waited for the dead nodes {}; a write that only"
-                            + " former replicas among them have is lost",
-                    group,
-                    dead);
-        }
+    }
+
+    /// Leaves out the nodes that have been written off since the change began, as by a failover.
+    private ReplicationPlan currentPlan(ClusterState begun, ReplicationGroup group) {
+        ClusterState now = cluster.state();
+        return new ReplicationPlan(
+                isSameChange(begun, now, group.id()) ? now : begun, group, deadNodes());
     }
 
     /// The nodes that have been down for a while during this replication change, and are not known to be restarting.
@@ -173,9 +168,9 @@ final class ReplicationStreams {
                         "Replication change of " + group,
                         epoch,
                         state,
-                        () ->
-                                new ReplicationPlan(state, group, deadNodes())
-                                        .of(cluster.hostId(), round.number()));
+                        health ->
+                                currentPlan(state, group)
+                                        .of(cluster.hostId(), round.number(), health));
         streamers.put(round, next);
         return next.poll();
     }
@@ -194,9 +189,8 @@ final class ReplicationStreams {
 
         /// The driver then starts over, so that one plan decides which nodes are left out.
         private boolean hasBecomeDispensable() {
-            Set<UUID> dead = deadNodes();
-            return dead.contains(member.hostId())
-                    && !new ReplicationPlan(state, group, dead)
+            return deadNodes().contains(member.hostId())
+                    && !currentPlan(state, group)
                             .targets(round.number())
                             .containsKey(member.hostId());
         }

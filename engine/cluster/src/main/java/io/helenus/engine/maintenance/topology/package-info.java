@@ -1,5 +1,5 @@
 /// Topology changes: bootstrap, decommission, removenode and changes of a keyspace's or a table's replication, with the streaming that
-/// they need. This package decides which ranges move; [io.helenus.engine.maintenance.streaming] moves them.
+/// they need. This package decides which ranges move; [io.helenus.engine.maintenance.streaming] chooses their sources and moves them.
 ///
 /// The node calls `Membership.enter` when it starts, and the admin commands call `Membership.leave` (decommission) and
 /// `Membership.remove` (removenode).
@@ -17,7 +17,7 @@
 /// | `HandoverDriver` | opens, streams, switches and ends the steps of a ring change |
 /// | `HandoverPlan`, `StepPolicy`, `StepSelection` | the ranges that move; how large a step is; which ranges it takes |
 /// | `RangeMovements` | starts streaming on each node that gains ranges and polls it; serves `FETCH_ROWS` |
-/// | `StreamPlan` | which nodes gain which token ranges, and from which sources |
+/// | `StreamPlan` | which nodes gain which token ranges |
 /// | `RangeStreamer` | streams the ranges that this node gains in one change |
 /// | `StreamPoll`, `StreamProgress` | poll a node's `RangeStreamer`; its report |
 /// | `AutomaticReplicationDriver` | proposes the changes of [io.helenus.engine.cluster.AutomaticReplication] |
@@ -97,7 +97,7 @@
 /// | change feeds | the change log moves with its table, with the sources' clocks and holds; a joiner that serves reads takes part in horizons |
 /// | views | a view and its base table switch by their own tokens, and replicas are paired only if both rows have equally many; a view build in progress is checked again after each switch |
 /// | repair state | the ranges count as streamed, not as repaired; each segment of a repair takes the current replicas, verifies nothing if these change or are pending, and starts again if one loses its range |
-/// | the catch-up after a crash | it plans again if a source loses a range |
+/// | the catch-up after a rollback or crash | it keeps what it has compared, and takes the current replicas for the rest |
 /// | cold storage | only the stubs of whole cold files move |
 /// | backups, the archive | each node stores the ranges whose reads it serves, so a joiner takes part from its first switch; a backup pins again after a switch during its cut, up to five times in all |
 /// | restores | a node whose ranges change restores those that it has gained, so a restore may end only with the operation |
@@ -137,7 +137,8 @@
 ///   changed since.
 /// - The number of replicas that lack a write never grows. A new replica streams from the replica that it replaces or, if
 ///   there is none, from a set of replicas that overlaps every quorum.
-/// - A replication change leaves dead nodes out only if the others overlap every old quorum; see `ReplicationPlan`.
+/// - A replica that gives a range up is always a source. A replication change leaves dead nodes out only for a range that loses no
+///   replica, and only if the others overlap every old quorum; see `ReplicationPlan`.
 /// - Paxos state is streamed in the same way, before the rows of its keyspace.
 /// - A node reports completion only after an fsync ([io.helenus.engine.replication.sync.SyncSession]).
 ///

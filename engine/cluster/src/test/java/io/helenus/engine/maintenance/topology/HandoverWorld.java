@@ -23,6 +23,7 @@ import io.helenus.engine.cluster.StagedChange;
 import io.helenus.engine.cluster.agreement.Outcome;
 import io.helenus.engine.cluster.barrier.WriteBarrier;
 import io.helenus.engine.cluster.disk.DiskUsage;
+import io.helenus.engine.cluster.health.Impairment;
 import io.helenus.engine.cluster.messaging.Timer;
 import io.helenus.engine.cluster.metadata.ClusterListener;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
@@ -31,6 +32,7 @@ import io.helenus.engine.cluster.placement.NodeTimeouts;
 import io.helenus.engine.cluster.placement.RequestTimeouts;
 import io.helenus.engine.maintenance.streaming.QuorumOverlap;
 import io.helenus.engine.maintenance.streaming.RangeFetch;
+import io.helenus.engine.maintenance.streaming.SourceHealth;
 import io.helenus.engine.maintenance.topology.RangeMovements.Result;
 import io.helenus.engine.schema.system.SystemSchema;
 import io.helenus.gossip.Endpoint;
@@ -193,9 +195,9 @@ final class HandoverWorld implements ClusterMetadata {
         try {
             return plan.of(
                     receiver,
-                    endpoint -> isUp(planned.node(endpoint)),
-                    _ -> true,
-                    _ -> QuorumOverlap.Copy.COMPLETE);
+                    new SourceHealth(
+                            each -> isUp(planned.node(each.endpoint())) ? null : Impairment.DOWN,
+                            _ -> QuorumOverlap.Copy.COMPLETE));
         } catch (IllegalStateException _) {
             throw new Blocked();
         }

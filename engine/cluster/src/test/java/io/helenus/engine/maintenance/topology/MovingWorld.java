@@ -9,8 +9,10 @@ import io.helenus.engine.cluster.ClusterTransformation;
 import io.helenus.engine.cluster.MembershipChange;
 import io.helenus.engine.cluster.NodeState;
 import io.helenus.engine.cluster.StagedChange;
+import io.helenus.engine.cluster.health.Impairment;
 import io.helenus.engine.maintenance.streaming.QuorumOverlap.Copy;
 import io.helenus.engine.maintenance.streaming.RangeFetch;
+import io.helenus.engine.maintenance.streaming.SourceHealth;
 import io.helenus.gossip.Endpoint;
 import io.helenus.gossip.Location;
 import io.helenus.gossip.ring.Member;
@@ -145,10 +147,12 @@ public final class MovingWorld {
 
     private void move(ClusterState state, ClusterNode subject) {
         StreamPlan plan = new StreamPlan(state, subject);
+        SourceHealth health =
+                new SourceHealth(
+                        each -> isUp(each.endpoint()) ? null : Impairment.DOWN, _ -> Copy.COMPLETE);
         for (UUID gaining : plan.gaining().keySet()) {
             use();
-            for (RangeFetch.Part part :
-                    plan.of(gaining, this::isUp, _ -> true, _ -> Copy.COMPLETE)) {
+            for (RangeFetch.Part part : plan.of(gaining, health)) {
                 for (UUID from : part.from()) {
                     for (TokenRange range : part.ranges()) {
                         rowsOf(from).stream()

@@ -4,12 +4,16 @@ import static io.helenus.engine.cluster.ClusterFixture.apply;
 import static io.helenus.engine.cluster.ClusterFixture.endpoint;
 import static io.helenus.engine.cluster.ClusterFixture.host;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.helenus.engine.cluster.ClusterFixture;
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.ClusterTransformation;
 import io.helenus.engine.cluster.NodeState;
+import io.helenus.engine.cluster.health.Impairment;
+import io.helenus.engine.maintenance.streaming.QuorumOverlap;
+import io.helenus.engine.maintenance.streaming.SourceHealth;
 import io.helenus.engine.schema.ReplicationParams;
 import io.helenus.engine.schema.SchemaTransformation;
 import io.helenus.gossip.Location;
@@ -20,11 +24,13 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// Which dead nodes a replication change leaves out. Nodes 2 to 4 are in `west`, 5 to 7 in `east`, and 8 to 10 in `north`.
 final class ReplicationPlanTest {
     private static final Map<String, Integer> TWO = Map.of("west", 3, "east", 3);
+    private static final Map<String, Integer> THREE = Map.of("west", 3, "east", 3, "north", 3);
     private static final Map<String, Integer> WEST = Map.of("west", 3);
 
     private static ClusterState cluster(Map<String, Integer> factors) {
@@ -74,44 +80,54 @@ final class ReplicationPlanTest {
         return Arrays.stream(numbers).mapToObj(ClusterFixture::host).collect(Collectors.toSet());
     }
 
-    private static Set<UUID> sourcesOf(int node, ReplicationPlan plan) {
-        return plan.of(host(node), 1).stream()
+    private static Set<UUID> sourcesOf(int node, ReplicationPlan plan, int... dead) {
+        SourceHealth health =
+                new SourceHealth(
+                        each -> hosts(dead).contains(each.hostId()) ? Impairment.DOWN : null,
+                        _ -> QuorumOverlap.Copy.COMPLETE);
+        return plan.of(host(node), 1, health).stream()
                 .flatMap(part -> part.from().stream())
                 .collect(Collectors.toSet());
     }
 
+    private static Set<UUID> sourcesOfNewDatacenter(int... dead) {
+        ReplicationPlan plan = plan(cluster(TWO), THREE, dead);
+        return Stream.of(8, 9, 10)
+                .flatMap(node -> sourcesOf(node, plan, dead).stream())
+                .collect(Collectors.toSet());
+    }
+
     @Test
-    void halfOfTheReplicasOverlapEveryQuorum() {
+    void deadSourcesAreLeftOutIfTheOthersOverlapEveryLocalQuorum() {
+        assertThat(sourcesOfNewDatacenter()).isEqualTo(hosts(2, 3, 4, 5, 6, 7));
+        assertThat(sourcesOfNewDatacenter(4, 7)).isEqualTo(hosts(2, 3, 5, 6));
+        assertThatThrownBy(() -> sourcesOfNewDatacenter(3, 4)).hasMessageContaining("is down");
+    }
+
+    @Test
+    void aRangeThatLosesAReplicaWaitsForAllOfThem() {
         assertThat(sourcesOf(2, plan(cluster(TWO), WEST))).isEqualTo(hosts(3, 4, 5, 6, 7));
-        assertThat(sourcesOf(2, plan(cluster(TWO), WEST, 5, 6, 7))).isEqualTo(hosts(3, 4));
+        assertThatThrownBy(() -> sourcesOf(2, plan(cluster(TWO), WEST, 7), 7))
+                .hasMessageContaining("is down");
+        assertThat(plan(cluster(TWO), WEST, 4).targets(1)).containsKey(host(4));
     }
 
     @Test
-    void deadNodesThatAreAQuorumAreWaitedFor() {
-        ReplicationPlan plan = plan(cluster(TWO), WEST, 4, 5, 6, 7);
-        assertThat(sourcesOf(2, plan)).isEqualTo(hosts(3, 4, 5, 6, 7));
-        assertThat(plan.targets(1)).containsKey(host(4));
-    }
-
-    @Test
-    void aLocalQuorumOfADatacenterThatStaysIsWaitedFor() {
-        assertThat(sourcesOf(2, plan(cluster(TWO), WEST, 3, 4))).containsAll(hosts(3, 4));
-    }
-
-    @Test
-    void aDeadReplicaThatStaysIsLeftOutButANewOneIsNot() {
-        ClusterState three = cluster(Map.of("west", 3, "east", 3, "north", 3));
-        assertThat(plan(three, TWO, 4, 8, 9, 10).targets(1).keySet())
-                .isEqualTo(hosts(2, 3, 5, 6, 7));
+    void aDeadReplicaThatStaysIsLeftOutIfNoCopyIsDeletedButANewOneIsNot() {
+        assertThat(plan(withoutEast(), WEST, 4).targets(1).keySet()).isEqualTo(hosts(2, 3));
         assertThat(plan(cluster(Map.of("west", 2)), WEST, 4).targets(1)).containsKey(host(4));
     }
 
-    @Test
-    void theReplicasFetchFromEachOtherAfterTheOthersWereRemoved() {
+    private static ClusterState withoutEast() {
         ClusterState state = cluster(TWO);
         for (int number = 5; number <= 7; number++) {
             state = apply(state, new ClusterTransformation.Remove(host(number)));
         }
-        assertThat(sourcesOf(2, plan(state, WEST))).isEqualTo(hosts(3, 4));
+        return state;
+    }
+
+    @Test
+    void theReplicasFetchFromEachOtherAfterTheOthersWereRemoved() {
+        assertThat(sourcesOf(2, plan(withoutEast(), WEST))).isEqualTo(hosts(3, 4));
     }
 }

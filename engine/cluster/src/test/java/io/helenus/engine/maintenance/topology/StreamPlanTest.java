@@ -12,14 +12,17 @@ import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.ClusterTransformation;
 import io.helenus.engine.cluster.LevelThreeFixture;
 import io.helenus.engine.cluster.NodeState;
+import io.helenus.engine.cluster.health.Impairment;
 import io.helenus.engine.maintenance.streaming.QuorumOverlap.Copy;
 import io.helenus.engine.maintenance.streaming.RangeFetch;
+import io.helenus.engine.maintenance.streaming.SourceHealth;
 import io.helenus.engine.schema.ReplicationParams;
 import io.helenus.engine.schema.SchemaTransformation;
 import io.helenus.gossip.Location;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -57,11 +60,13 @@ final class StreamPlanTest {
     }
 
     private List<RangeFetch.Part> partsWithout(int... down) {
-        return plan.of(
-                host(7),
-                address -> Arrays.stream(down).noneMatch(each -> endpoint(each).equals(address)),
-                _ -> true,
-                _ -> Copy.COMPLETE);
+        return plan.of(host(7), health(Impairment.DOWN, down));
+    }
+
+    private static SourceHealth health(Impairment impairment, int... impaired) {
+        List<UUID> hostIds = Arrays.stream(impaired).mapToObj(ClusterFixture::host).toList();
+        return new SourceHealth(
+                each -> hostIds.contains(each.hostId()) ? impairment : null, _ -> Copy.COMPLETE);
     }
 
     @Test
@@ -75,12 +80,7 @@ final class StreamPlanTest {
 
     @Test
     void aLiveReplicaThatCannotStreamIsLeftOut() {
-        assertThat(
-                        plan.of(
-                                host(7),
-                                _ -> true,
-                                each -> !each.hostId().equals(host(2)),
-                                _ -> Copy.COMPLETE))
+        assertThat(plan.of(host(7), health(Impairment.BEHIND, 2)))
                 .isNotEmpty()
                 .allSatisfy(part -> assertThat(part.from()).hasSize(4).doesNotContain(host(2)));
     }
@@ -110,11 +110,7 @@ final class StreamPlanTest {
                         group.stream()
                                 .flatMap(node ->
                                         together
-                                                .of(
-                                                        node.hostId(),
-                                                        _ -> true,
-                                                        _ -> true,
-                                                        _ -> Copy.COMPLETE)
+                                                .of(node.hostId(), health(Impairment.DOWN))
                                                 .stream())
                                 .filter(part ->
                                         part.ranges().stream()

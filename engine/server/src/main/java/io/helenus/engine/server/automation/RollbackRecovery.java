@@ -9,7 +9,6 @@ import io.helenus.engine.cluster.messaging.Timer;
 import io.helenus.engine.cluster.metadata.RestoreGuard;
 import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.maintenance.healing.RollbackCatchUp;
-import io.helenus.engine.maintenance.streaming.RowPuller;
 import io.helenus.engine.maintenance.streaming.Transfers;
 import io.helenus.engine.replication.counter.OwnShards;
 import io.helenus.engine.replication.replica.RecoveryGate;
@@ -52,7 +51,6 @@ public final class RollbackRecovery implements NodeService, GossipListener {
     private final UnsyncedWrites unsynced;
     private final RestoreGuard votes;
     private final Supplier<@Nullable Transfers> transfers;
-    private final RowPuller puller;
     private final RecoveryGate gate;
     private final ScheduledExecutorService owner;
     private final RollbackDetector detector;
@@ -68,15 +66,13 @@ public final class RollbackRecovery implements NodeService, GossipListener {
             OwnShards shards,
             UnsyncedWrites unsynced,
             RestoreGuard votes,
-            Supplier<@Nullable Transfers> transfers,
-            RowPuller puller)
+            Supplier<@Nullable Transfers> transfers)
             throws IOException {
         this.node = node;
         this.shards = shards;
         this.unsynced = unsynced;
         this.votes = votes;
         this.transfers = transfers;
-        this.puller = puller;
         gate = node.replication().recoveryGate;
         owner = node.executors().scheduler("helenus-lineage");
         detector =
@@ -204,7 +200,7 @@ public final class RollbackRecovery implements NodeService, GossipListener {
 
     private synchronized void beginCatchUp() {
         RollbackCatchUp begun =
-                RollbackCatchUp.afterRollback(Objects.requireNonNull(transfers.get()), puller);
+                RollbackCatchUp.afterRollback(Objects.requireNonNull(transfers.get()));
         catchUp = begun;
         gate.close(table -> begun.isComplete(table) ? null : cause(begun, table));
         resumeCatchUp();
@@ -213,7 +209,7 @@ public final class RollbackRecovery implements NodeService, GossipListener {
     private synchronized void beginCatchUpAfterCrash() {
         RollbackCatchUp begun =
                 RollbackCatchUp.afterCrash(
-                        Objects.requireNonNull(transfers.get()), puller, unsynced.lost());
+                        Objects.requireNonNull(transfers.get()), unsynced.lost());
         catchUp = begun;
         long begunNanos = node.nanoTime().getAsLong();
         gate.close(table -> causeAfterCrash(begun, table, begunNanos));

@@ -30,9 +30,9 @@ final class RecoveryBugs {
                             "server/automation/RollbackRecovery.java",
                             "table.verification().lapse();",
                             "",
-                            "maintenance/healing/RollbackCatchUp.java",
-                            "puller.pull(table, ranges, sources, null, pace);",
-                            "transfers.sync().live(sources);"),
+                            "maintenance/streaming/TableFetch.java",
+                            "if (left.isEmpty()) {",
+                            "if (left.isEmpty() || method == FetchCause.Method.ROWS) {"),
                     KnownBug.of(
                             "a rollback goes unnoticed",
                             6_000_161_294L,

@@ -39,7 +39,6 @@ public final class TopologyChanges implements Part {
 
     private final boolean hasSpares;
     private boolean hasLostNode;
-    private long notRelocatingAt;
     private int commands;
     private @Nullable Disturbance movement;
 
@@ -107,7 +106,6 @@ public final class TopologyChanges implements Part {
                 cluster.forget(node);
             }
         }
-        excuseDeadReplicas();
         boolean isMoving =
                 commands > 0
                         || !cluster.nodes().isEmpty()
@@ -118,23 +116,6 @@ public final class TopologyChanges implements Part {
         } else if (!isMoving && movement != null) {
             movement.end();
             movement = null;
-        }
-    }
-
-    /// A replication change that has waited 15 s for a node may go on without it.
-    private void excuseDeadReplicas() {
-        ClusterState state = cluster.state();
-        if (state == null || state.relocations().isEmpty()) {
-            notRelocatingAt = scenario.world.now();
-        } else if (scenario.world.now() - notRelocatingAt > 14 * SECOND) {
-            boolean isPartitioned = !scenario.world.network.partitions.isEmpty();
-            for (SimulatedNode node : cluster.nodes()) {
-                if (isPartitioned
-                        || scenario.health.hadRecently(node, Disturbance.Kind.DOWN)
-                        || scenario.health.hadRecently(node, Disturbance.Kind.UNRESPONSIVE)) {
-                    scenario.losses.anyWrite(node);
-                }
-            }
         }
     }
 

@@ -175,9 +175,9 @@ final class HealingTest {
                         "a corrupt range is fetched from one replica only",
                         0,
                         "",
-                        "maintenance/healing/ReplicaRefetch.java",
-                        "return sources;",
-                        "return sources.subList(0, 1);"),
+                        "maintenance/streaming/SourcePlanner.java",
+                        "judge(movement, intact, chosen) != Verdict.INSUFFICIENT",
+                        "true"),
                 "rows after healing",
                 getClass(),
                 "aHealedReplicaHasEveryWriteOfItsQuorums");

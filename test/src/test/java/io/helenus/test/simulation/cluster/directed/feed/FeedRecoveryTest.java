@@ -79,7 +79,7 @@ final class FeedRecoveryTest {
                                 0,
                                 "",
                                 "maintenance/streaming/RangeFetch.java",
-                                "copyFeedState(feedSources(parts))",
+                                "copyFeedState(feedSources(withState))",
                                 "copyFeedState(Set.of())"),
                         "aNewReplicaInheritsTheClock",
                         "to end with"));

@@ -8,17 +8,22 @@ import static io.helenus.test.simulation.machine.World.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.helenus.engine.cluster.messaging.Verb;
+import io.helenus.test.simulation.cluster.SimulatedCluster;
 import io.helenus.test.simulation.cluster.SimulatedNode;
+import io.helenus.test.simulation.cluster.bugs.KnownBug;
 import io.helenus.test.simulation.cluster.bugs.KnownBugs;
 import io.helenus.test.simulation.cluster.directed.Directed;
 import io.helenus.test.simulation.cluster.directed.Script;
 import io.helenus.test.simulation.cluster.directed.ScriptedFaults;
 import io.helenus.test.simulation.machine.disk.Disk;
+import io.helenus.test.simulation.machine.network.MessageFilter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -212,6 +217,88 @@ final class RollbackTest {
             assertThat(isCatchingUp(script, script.node(0))).isTrue();
         }
         assertRowsWithoutNode1(script, "kv");
+    }
+
+    /// Of the two replicas that have acknowledged the row, one is down and the other has forgotten it.
+    @Test
+    void aReplicationChangeDoesNotCountItAsASource(Script script) {
+        script.disableHints();
+        script.start(5);
+        List<SimulatedNode> replicas = script.topology.replicas(0);
+        SimulatedNode holder = replicas.get(0);
+        SimulatedNode rolledBack = replicas.get(1);
+        SimulatedNode stale = replicas.get(2);
+        Disk.Image copy = rolledBack.disk.image();
+        try (var _ = script.faults.rejectWrites(stale)) {
+            script.insert(holder, QUORUM, 1);
+            script.sleep(5 * SECOND);
+        }
+        script.stop(rolledBack);
+        rolledBack.disk.restore(copy, false);
+        try (var _ = script.faults.failRemoteReads(rolledBack)) {
+            script.startAll();
+            script.stop(holder);
+        }
+        assertThat(isCatchingUp(script, rolledBack)).isTrue();
+
+        script.execute(
+                stale,
+                QUORUM,
+                "ALTER KEYSPACE ks" + SimulatedCluster.replicationClause(Map.of("dc1", 5)));
+        script.sleep(40 * SECOND);
+        script.startAll();
+        script.topology.awaitMovement();
+
+        script.stop(holder);
+        script.stop(rolledBack);
+        assertThat(script.finds(stale, QUORUM, 0)).as("the row at QUORUM").isTrue();
+    }
+
+    /// The steps of a bootstrap take ranges away from the sources while the catch-up is slowly comparing them.
+    @Test
+    void theCatchUpKeepsItsProgressAcrossTheStepsOfAHandover(Script script) {
+        script.settings.put("handover_steps", "16");
+        script.settings.put("num_tokens", "16");
+        forgetRows(script, 6, "kv");
+        SimulatedNode node = script.node(0);
+        AtomicInteger requests = new AtomicInteger();
+        script.faults.filter(frame -> {
+            if (!frame.isRequest(Verb.REPAIR) || !frame.from().equals(node.host)) {
+                return MessageFilter.DELIVER;
+            }
+            requests.incrementAndGet();
+            return 2 * SECOND;
+        });
+        script.faults.filter(
+                frame -> frame.isRequest(Verb.STREAM_PREPARE) ? 3 * SECOND : MessageFilter.DELIVER);
+        try (var _ = script.faults.failRemoteReads(node)) {
+            script.startAll();
+            script.topology.beginBootstrap();
+            script.await("the bootstrap", 60, () -> script.cluster.state().nextToMove() != null);
+        }
+        requests.set(0);
+
+        script.await("the catch-up", 300, () -> !isCatchingUp(script, node));
+
+        // One pass sends three requests to each node of ten pairs of sources.
+        assertThat(requests.get()).as("requests of the catch-up").isLessThan(2 * 60);
+        script.topology.awaitMovement();
+        assertRowsWithoutNode1(script, "kv");
+    }
+
+    @Test
+    void aCatchUpThatForgetsItsProgressIsFound() throws IOException {
+        Directed.assertExposes(
+                KnownBug.of(
+                        "a catch-up starts over when a source loses a range",
+                        0,
+                        "",
+                        "maintenance/healing/RollbackCatchUp.java",
+                        "+ group, history)",
+                        "+ group)"),
+                "requests of the catch-up",
+                getClass(),
+                "theCatchUpKeepsItsProgressAcrossTheStepsOfAHandover");
     }
 
     @Test

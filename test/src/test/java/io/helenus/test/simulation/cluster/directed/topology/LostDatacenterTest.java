@@ -82,7 +82,7 @@ final class LostDatacenterTest {
     }
 
     @Test
-    void aReplicationChangeFinishesWithoutADeadDatacenter(Script script) {
+    void aReplicationChangeThatDropsADeadDatacenterWaitsForItsFailover(Script script) {
         script.disableHints();
         script.start(Map.of("dc1", 2, "dc2", 2), ITEMS);
         boolean firstHasMajority =
@@ -96,9 +96,13 @@ final class LostDatacenterTest {
             script.execute(survivors.get(0), QUORUM, Script.INSERT, 1, 1);
             script.execute(survivors.get(0), QUORUM, "INSERT INTO items (k, v) VALUES (1, 1)");
         }
-        in(script, firstHasMajority ? "dc2" : "dc1").forEach(script::stop);
+        String dead = firstHasMajority ? "dc2" : "dc1";
+        in(script, dead).forEach(script::stop);
 
         script.define("ALTER KEYSPACE ks" + SimulatedCluster.replicationClause(Map.of(left, 2)));
+        script.sleep(30 * SECOND);
+        assertThat(script.cluster.state().relocations()).isNotEmpty();
+        failOver(script, survivors.get(0), dead);
         script.await("the replication change", 30, script.cluster::isStable);
 
         script.execute(survivors.get(1), QUORUM, "INSERT INTO items (k, v) VALUES (2, 2)");

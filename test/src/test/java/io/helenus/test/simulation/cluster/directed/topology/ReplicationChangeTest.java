@@ -3,6 +3,7 @@ package io.helenus.test.simulation.cluster.directed.topology;
 import static io.helenus.engine.coordinator.ConsistencyLevel.ALL;
 import static io.helenus.engine.coordinator.ConsistencyLevel.ONE;
 import static io.helenus.test.simulation.machine.World.MILLI;
+import static io.helenus.test.simulation.machine.World.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.helenus.engine.cluster.messaging.Verb;
@@ -123,6 +124,25 @@ final class ReplicationChangeTest {
 
         assertThat(script.cluster.isStable()).isFalse();
         assertThat(targets).contains(replicas.getFirst().host);
+    }
+
+    /// The replica deletes its copy once it is back and the change has finished.
+    @Test
+    void aDownReplicaThatGivesARangeUpIsWaitedFor(Script script) {
+        script.disableHints();
+        script.start(3);
+        SimulatedNode outgoing = script.topology.replicas(0).getLast();
+        script.writeOnlyTo(outgoing, Script.INSERT, 0, 0);
+        script.stop(outgoing);
+
+        script.topology.beginAlter(2);
+        script.sleep(40 * SECOND);
+        script.startAll();
+        script.topology.awaitMovement();
+
+        assertThat(script.topology.replicas(0))
+                .doesNotContain(outgoing)
+                .allMatch(replica -> script.stores(replica, 0), "has the row");
     }
 
     @Test

@@ -358,7 +358,7 @@ final class StreamingTest {
                         "a lost comparison is not repeated",
                         0,
                         "",
-                        "maintenance/streaming/TableFetch.java",
+                        "maintenance/streaming/RowComparison.java",
                         "waited >= RETRY_NANOS",
                         "waited >= 0"),
                 "READ_DIGEST",
