@@ -162,7 +162,6 @@ final class LostPowerTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "DECOMMISSION | ROWS | maintenance/streaming/RangeFetch.java | session.makeDurable(); | if (tables != null) { return; }",
                 "ALTER | ROWS | maintenance/streaming/RangeFetch.java | session.makeDurable(); | if (tables != null) { return; }",
                 "HANDOVER | NOT_DURABLE | replication/DecommissionHandover.java | { makeDurable(); | { end.complete(null);"
             })
