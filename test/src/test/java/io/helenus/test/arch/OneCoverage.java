@@ -43,6 +43,7 @@ abstract class OneCoverage {
                 .isSubsetOf(
                         "AutomaticCleanup",
                         "Batchlog",
+                        "CleanupOrder",
                         "CompactionPlanner",
                         "LoggedTimes",
                         "MergeInputs",

@@ -63,6 +63,10 @@ final class CleanupCopy implements AutoCloseable {
         return SSTableCursor.hasEntry(file.reader(), from, null);
     }
 
+    boolean hasOwnedData() {
+        return owned.stream().anyMatch(this::hasData);
+    }
+
     private boolean hasData(TokenRange tokens) {
         return SSTableCursor.hasEntry(
                 file.reader(), TokenKeys.start(tokens), TokenKeys.end(tokens));
@@ -107,7 +111,7 @@ final class CleanupCopy implements AutoCloseable {
         return pieces.isEmpty();
     }
 
-    /// The tokens that the cleanup of some neighbouring files removes, as unverified ranges.
+    /// The tokens that the cleanup of some files removes, as unverified ranges.
     static List<VerifiedRange> removed(List<SSTable> files, List<TokenRange> owned) {
         byte[] first =
                 Collections.min(files, Comparator.comparingLong(SSTable::firstToken))

@@ -81,10 +81,13 @@ final class CompactionJob {
     private long bytesPaid;
 
     // Of the only lane, or of the last.
-    private @Nullable Copy copy;
+    private final List<Copy> copies = new ArrayList<>(); // the owned part, then the deferred one
+    private int copiesDone;
+    private List<SSTable> dropped;
     private boolean isOldData;
     private boolean isCopied;
     private boolean isUnchanged;
+    private boolean isDeferred; // the foreign part of a cleanup's file
     private List<SSTable> outputs = List.of();
 
     /// What is open while a cleanup runs.
@@ -111,6 +114,7 @@ final class CompactionJob {
         table = of.store;
         settings = of.settings;
         this.plan = plan;
+        dropped = plan.expired();
         startedAtMillis = environment.wallMicros().getAsLong() / 1_000;
         bytesTotal =
                 plan.target().moves()
@@ -186,6 +190,9 @@ final class CompactionJob {
         if (owned != null) {
             try (CleanupCopy source = new CleanupCopy(plan.files().getFirst(), owned, List.of())) {
                 bytesNeeded = changes(source) ? source.estimate() : 0;
+                if (bytesNeeded > 0 && mustDefer()) {
+                    bytesNeeded = bytesTotal;
+                }
                 SSTable file = plan.files().getFirst();
                 bytesNeeded =
                         (long)
@@ -203,6 +210,10 @@ final class CompactionJob {
 
     private boolean changes(CleanupCopy source) {
         return !plan.cut().tokens().isEmpty() || source.hasForeignData();
+    }
+
+    private boolean mustDefer() {
+        return Objects.requireNonNull(plan.cleanup()).removable(plan.files()).isEmpty();
     }
 
     /// Room on the disk that it may still take.
@@ -239,7 +250,7 @@ final class CompactionJob {
     }
 
     private long bytesDropped() {
-        return plan.expired().stream().mapToLong(file -> file.file().bytes()).sum();
+        return dropped.stream().mapToLong(file -> file.file().bytes()).sum();
     }
 
     /// After its last step.
@@ -291,8 +302,8 @@ final class CompactionJob {
         if (parts.size() > 1) {
             properties.put("subcompactions", Integer.toString(parts.size()));
         }
-        if (!plan.expired().isEmpty()) {
-            properties.put("dropped_sstables", Integer.toString(plan.expired().size()));
+        if (!dropped.isEmpty()) {
+            properties.put("dropped_sstables", Integer.toString(dropped.size()));
             properties.put("dropped_bytes", Long.toString(bytesDropped()));
         }
         return properties;
@@ -393,30 +404,46 @@ final class CompactionJob {
     }
 
     private void prepare(long nowSeconds) throws IOException {
-        List<TokenRange> owned = plan.owned();
-        if (plan.kind() == Compactions.Kind.CLEANUP) {
-            table.verification()
-                    .forget(
-                            CleanupCopy.removed(
-                                    plan.all(), Objects.requireNonNullElse(owned, List.of())));
-        }
-        if (owned != null) {
-            Copy opened =
-                    new Copy(
-                            new CleanupCopy(plan.files().getFirst(), owned, plan.cut().tokens()),
-                            new CompactionOutput(
-                                    table,
-                                    table.settings().flushed().withRepairedAt(plan.repairedAt()),
-                                    _ -> BlockLayout.ROWS, // the blocks bring their own
-                                    plan.cut(),
-                                    Long.MAX_VALUE,
-                                    plan.target().level(),
-                                    () -> false));
-            copy = opened;
-            isUnchanged = !changes(opened.source());
+        CleanupOrder order = plan.cleanup();
+        if (order != null) {
+            prepareCleanup(order);
         } else if (plan.merges()) {
             divide(table.verification().expirySeconds(nowSeconds));
         }
+    }
+
+    private void prepareCleanup(CleanupOrder order) throws IOException {
+        table.verification().forget(CleanupCopy.removed(plan.all(), order.kept()));
+        List<TokenRange> owned = plan.owned();
+        if (owned == null) {
+            dropped = order.removable(plan.expired());
+            return;
+        }
+        SSTable file = plan.files().getFirst();
+        CleanupCopy source = beginCopy(owned, plan.cut(), plan.target().level());
+        isUnchanged = !changes(source);
+        isDeferred = !isUnchanged && mustDefer();
+        if (isDeferred && source.hasOwnedData()) {
+            var _ = beginCopy(order.foreignData(file).ranges(), OutputBoundaries.NONE, 0);
+        } else if (isDeferred) {
+            isUnchanged = true;
+        }
+    }
+
+    private CleanupCopy beginCopy(List<TokenRange> tokens, OutputBoundaries cut, int level) {
+        CleanupCopy source = new CleanupCopy(plan.files().getFirst(), tokens, cut.tokens());
+        copies.add(
+                new Copy(
+                        source,
+                        new CompactionOutput(
+                                table,
+                                table.settings().flushed().withRepairedAt(plan.repairedAt()),
+                                _ -> BlockLayout.ROWS, // the blocks bring their own
+                                cut,
+                                Long.MAX_VALUE,
+                                level,
+                                () -> false)));
+        return source;
     }
 
     private void divide(long nowSeconds) {
@@ -482,25 +509,38 @@ final class CompactionJob {
 
     /// @return whether nothing is left to copy
     private boolean copyOwned(int itemsPerStep) throws IOException {
-        Copy open = copy;
-        if (open == null || isUnchanged) {
+        if (copies.isEmpty() || isUnchanged) {
             return true;
         }
+        Copy open = copies.get(copiesDone);
         int bytes = (int) Math.min(COPY_BYTES_PER_STEP, itemsPerStep * COPY_BYTES_PER_ITEM);
         isCopied = isCopied || open.source().step(open.output(), bytes);
-        bytesCopied = open.output().bytesWritten();
-        return isCopied && open.output().finishAndIndex(itemsPerStep);
+        bytesCopied = copies.stream().mapToLong(copy -> copy.output().bytesWritten()).sum();
+        if (isCopied && open.output().finishAndIndex(itemsPerStep)) {
+            isCopied = false;
+            copiesDone++;
+        }
+        return copiesDone == copies.size();
     }
 
     private void commit() throws IOException {
         if (plan.files().isEmpty()) {
-            table.replace(plan.expired(), List.of());
+            if (!dropped.isEmpty()) {
+                table.replace(dropped, List.of());
+            }
         } else if (plan.target().moves()) {
             table.setLevel(plan.files(), plan.target().level());
         } else if (isUnchanged) {
             outputs = plan.files();
         } else {
-            publish(copy == null ? mergeOutputs() : List.of(copy.output()));
+            publish(copies.isEmpty() ? mergeOutputs() : copies.stream().map(Copy::output).toList());
+        }
+        CleanupOrder order = plan.cleanup();
+        if (order != null) {
+            order.defer(
+                    isDeferred
+                            ? List.of(outputs.getLast())
+                            : plan.expired().stream().filter(SSTable::isLive).toList());
         }
     }
 
@@ -561,12 +601,11 @@ final class CompactionJob {
         if (isOversized.get()) {
             close(() -> oversized.end(plan.files()));
         }
-        Copy copying = copy;
-        copy = null;
-        if (copying != null) {
-            close(copying.source()::close);
-            close(copying.output()::close);
+        for (Copy copy : copies) {
+            close(copy.source()::close);
+            close(copy.output()::close);
         }
+        copies.clear();
         parts.forEach(this::close);
     }
 

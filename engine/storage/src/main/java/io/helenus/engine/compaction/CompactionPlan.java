@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param files that are read
 /// @param expired that are dropped unread
-/// @param owned for a cleanup, the tokens of its one file that are copied; null for a merge
+/// @param cleanup the one that it belongs to, which reads one file at most; null for a merge
 /// @param keptShare how much of the input the output is expected to have at most
 record CompactionPlan(
         Compactions.Kind kind,
@@ -24,7 +24,7 @@ record CompactionPlan(
         OutputBoundaries cut,
         Target target,
         Overlapping overlapping,
-        @Nullable List<TokenRange> owned,
+        @Nullable CleanupOrder cleanup,
         double keptShare) {
     /// The output of a merge with this share of the data in its token range will stay for long.
     private static final double OLD_DATA_SHARE = 1 / 8.0;
@@ -58,18 +58,26 @@ record CompactionPlan(
                 keptShare);
     }
 
+    /// For the cleanup of one file, the tokens that are copied; otherwise null.
+    @Nullable List<TokenRange> owned() {
+        return cleanup == null || files.isEmpty()
+                ? null
+                : OperatorPlans.keptOf(files.getFirst(), cleanup.kept());
+    }
+
     CompactionPlan withFiles(List<SSTable> others) {
         return new CompactionPlan(
-                kind, others, expired, cut, target, overlapping, owned, keptShare);
+                kind, others, expired, cut, target, overlapping, cleanup, keptShare);
     }
 
     CompactionPlan withCut(OutputBoundaries other) {
         return new CompactionPlan(
-                kind, files, expired, other, target, overlapping, owned, keptShare);
+                kind, files, expired, other, target, overlapping, cleanup, keptShare);
     }
 
     CompactionPlan as(Compactions.Kind other, Overlapping shadowing) {
-        return new CompactionPlan(other, files, expired, cut, target, shadowing, owned, keptShare);
+        return new CompactionPlan(
+                other, files, expired, cut, target, shadowing, cleanup, keptShare);
     }
 
     /// When repair last covered all inputs; 0 if it never did for some.
@@ -78,7 +86,7 @@ record CompactionPlan(
     }
 
     boolean merges() {
-        return !files.isEmpty() && !target.moves() && owned == null;
+        return !files.isEmpty() && !target.moves() && cleanup == null;
     }
 
     /// Whether the output is likely to stay for long, so that better compression pays.

@@ -167,8 +167,11 @@ public interface Compactions {
     /// Rewrites each file of a table that has something outside of the token ranges that the node owns.
     CompletableFuture<Outcome> cleanup(TableStore table);
 
-    /// The same for other ranges to keep, which are determined when the cleanup begins.
-    CompletableFuture<Outcome> cleanup(TableStore table, OwnedTokens kept);
+    /// The same for other ranges to keep, which are determined when the cleanup begins. The caller has flushed the table.
+    ///
+    /// @param chosen the files to clean up. Those that their tombstones may shadow are cleaned up too
+    CompletableFuture<Outcome> cleanup(
+            TableStore table, OwnedTokens kept, Predicate<SSTable> chosen);
 
     /// The same while the node is going to lose further ranges: leaves out the files that a later step would rewrite again. Reads
     /// files before it returns.

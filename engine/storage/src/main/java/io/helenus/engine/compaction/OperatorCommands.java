@@ -79,12 +79,13 @@ abstract sealed class OperatorCommands implements Compactions permits Compaction
 
     @Override
     public CompletableFuture<Outcome> cleanup(TableStore table) {
-        return cleanup(table, owned);
+        return cleanup(table, owned, false, _ -> true, _ -> true);
     }
 
     @Override
-    public CompletableFuture<Outcome> cleanup(TableStore table, OwnedTokens kept) {
-        return cleanup(table, kept, _ -> true);
+    public CompletableFuture<Outcome> cleanup(
+            TableStore table, OwnedTokens kept, Predicate<SSTable> chosen) {
+        return cleanup(table, kept, true, chosen, _ -> true);
     }
 
     @Override
@@ -94,9 +95,12 @@ abstract sealed class OperatorCommands implements Compactions permits Compaction
                 state == null
                         ? Set.of()
                         : OperatorPlans.dueForCleanup(state, kept.of(table), departing(state));
-        return due.isEmpty() // a request would hold up the table's other compactions
-                ? CompletableFuture.completedFuture(Outcome.NOTHING)
-                : cleanup(table, kept, due::contains);
+        if (state == null || due.isEmpty()) {
+            // A request would hold up the table's other compactions.
+            return CompletableFuture.completedFuture(Outcome.NOTHING);
+        }
+        Set<SSTable> early = OperatorPlans.rewritableEarly(state);
+        return cleanup(table, kept, false, due::contains, early::contains);
     }
 
     private DepartingRanges departing(TableState table) {
@@ -104,9 +108,16 @@ abstract sealed class OperatorCommands implements Compactions permits Compaction
     }
 
     private CompletableFuture<Outcome> cleanup(
-            TableStore table, OwnedTokens kept, Predicate<SSTable> mayRewrite) {
+            TableStore table,
+            OwnedTokens kept,
+            boolean isFlushed,
+            Predicate<SSTable> chosen,
+            Predicate<SSTable> mayAdd) {
         Function<TableState, List<CompactionPlan>> plans =
-                state -> OperatorPlans.cleanup(state, kept.of(table), departing(state), mayRewrite);
+                state -> {
+                    CleanupOrder order = new CleanupOrder(table, kept.of(table), isFlushed);
+                    return OperatorPlans.cleanup(state, order, departing(state), chosen, mayAdd);
+                };
         return OperatorRequest.cleanup(table, kept, () -> request(Kind.CLEANUP, table, plans));
     }
 

@@ -21,7 +21,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /// Plans the compactions of an operator's request. Stateless.
@@ -130,7 +129,7 @@ final class OperatorPlans {
     }
 
     /// The owned ranges that overlap a file.
-    private static List<TokenRange> keptOf(SSTable file, List<TokenRange> owned) {
+    static List<TokenRange> keptOf(SSTable file, List<TokenRange> owned) {
         return owned.stream().filter(tokens(file)::overlaps).toList();
     }
 
@@ -140,6 +139,17 @@ final class OperatorPlans {
 
     private static TokenRange tokens(SSTable file) {
         return TokenKeys.range(file.file().firstKey(), file.file().lastKey());
+    }
+
+    /// The files that a partial cleanup may rewrite before they are due, because they hold up newer ones. Does I/O.
+    static Set<SSTable> rewritableEarly(TableState table) {
+        Set<SSTable> files = new HashSet<>(); // never iterated
+        if (!DiskSpaceBudget.isPinned(table.store)) {
+            intact(table).stream()
+                    .filter(file -> !file.isCold() && !file.isShared())
+                    .forEach(files::add);
+        }
+        return files;
     }
 
     /// The files that a partial cleanup drops or rewrites. Does I/O.
@@ -170,53 +180,63 @@ final class OperatorPlans {
         return due;
     }
 
-    /// Files that hold only what is owned are left as they are, and those that hold none are dropped: with one manifest
-    /// edit for all that lie between the same two owned ranges.
+    /// Files that hold only what is owned are left as they are, and those that hold none are dropped with one manifest edit.
+    ///
+    /// @param mayAdd see [CleanupOrder#withOlderFiles]
     static List<CompactionPlan> cleanup(
             TableState table,
-            List<TokenRange> owned,
+            CleanupOrder order,
             DepartingRanges departing,
-            Predicate<SSTable> mayRewrite) {
-        List<CompactionPlan> plans = new ArrayList<>();
-        Map<Long, List<SSTable>> foreign = new TreeMap<>();
-        for (SSTable file : intact(table)) {
-            List<TokenRange> kept = keptOf(file, owned);
+            Predicate<SSTable> chosen,
+            Predicate<SSTable> mayAdd) {
+        List<SSTable> foreign = new ArrayList<>();
+        List<SSTable> rewritten = new ArrayList<>();
+        for (SSTable file : CleanupOrder.withOlderFiles(intact(table), chosen, mayAdd)) {
+            List<TokenRange> kept = keptOf(file, order.kept());
             if (kept.isEmpty()) {
-                long gap =
-                        owned.stream().filter(range -> range.right() < file.firstToken()).count();
-                foreign.computeIfAbsent(gap, _ -> new ArrayList<>()).add(file);
-            } else if (mayRewrite.test(file) && (!covers(kept, file) || departing.isWide(file))) {
-                plans.add(
-                        new CompactionPlan(
-                                Kind.CLEANUP,
-                                List.of(file),
-                                List.of(),
-                                OutputBoundaries.NONE,
-                                sameLevel(file),
-                                Overlapping.NONE,
-                                kept,
-                                1));
+                foreign.add(file);
+            } else if (!covers(kept, file) || departing.isWide(file)) {
+                rewritten.add(file);
             }
         }
-        for (List<SSTable> files : foreign.values()) {
+        // The small files free the space that the large ones need. Those with deletions follow,
+        // still
+        // oldest first, so that few have to be deferred.
+        rewritten.sort(
+                Comparator.comparingLong(file ->
+                        CleanupOrder.hasDeletions(file) ? Long.MAX_VALUE : file.file().bytes()));
+        List<CompactionPlan> plans = new ArrayList<>(drop(order, foreign));
+        for (SSTable file : rewritten) {
             plans.add(
                     new CompactionPlan(
                             Kind.CLEANUP,
+                            List.of(file),
                             List.of(),
-                            files,
                             OutputBoundaries.NONE,
-                            Target.NONE,
+                            sameLevel(file),
                             Overlapping.NONE,
-                            null,
+                            order,
                             1));
         }
-        // The small files free the space that the large ones need.
-        plans.sort(
-                Comparator.comparingLong(plan ->
-                        plan.files().isEmpty() ? 0 : plan.files().getFirst().file().bytes()));
         return keepingFragmentSets(table, plans).stream()
                 .map(plan -> cutAt(departing, plan))
                 .toList();
+    }
+
+    /// The plan that drops files without owned rows, if there are any.
+    static List<CompactionPlan> drop(CleanupOrder order, List<SSTable> foreign) {
+        return foreign.isEmpty()
+                ? List.of()
+                : List.of(
+                        new CompactionPlan(
+                                Kind.CLEANUP,
+                                List.of(),
+                                foreign,
+                                OutputBoundaries.NONE,
+                                Target.NONE,
+                                Overlapping.NONE,
+                                order,
+                                1));
     }
 
     private static CompactionPlan cutAt(DepartingRanges departing, CompactionPlan cleanup) {

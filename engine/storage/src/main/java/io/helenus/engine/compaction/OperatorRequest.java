@@ -96,6 +96,7 @@ final class OperatorRequest {
                 .anyMatch(file -> generations.contains(file.generation()))) {
             outcome = outcome.plus(new Outcome(0, 1, 0, 0));
         }
+        queue(endOfCleanup(plan));
     }
 
     /// Counts a compaction that has ended, and queues what it has left to do.
@@ -107,11 +108,24 @@ final class OperatorRequest {
                 job.lacksMemory()
                         ? List.of(part.whole())
                         : state == CompactionJob.State.DONE ? rest(job, part) : List.of();
+        queue(rest);
+        queue(endOfCleanup(job.plan()));
+    }
+
+    private void queue(List<CompactionPlan> plans) {
         if (isCancelled) {
-            outcome = outcome.plus(new Outcome(0, rest.size(), 0, 0));
+            outcome = outcome.plus(new Outcome(0, plans.size(), 0, 0));
         } else {
-            rest.forEach(remaining()::addFirst);
+            plans.forEach(remaining()::addFirst);
         }
+    }
+
+    /// The plan that drops a cleanup's deferred files, if its last compaction has just ended.
+    private List<CompactionPlan> endOfCleanup(CompactionPlan ended) {
+        CleanupOrder order = ended.cleanup();
+        return order != null && isDone()
+                ? OperatorPlans.drop(order, order.takeDeferred())
+                : List.of();
     }
 
     private List<CompactionPlan> rest(CompactionJob done, CompactionPart part) {

@@ -44,6 +44,8 @@
 /// **Cleanup** does not merge: `CleanupCopy` copies the blocks of the owned token ranges. An SSTable without owned rows is
 /// deleted, and one without foreign rows stays as it is. While the node loses ranges in steps, cleanup and merges end their files at
 /// the ranges that have yet to go, so later steps drop whole files. `DepartingRanges` lets a file that is too small for that wait.
+/// No manifest edit of a cleanup removes a tombstone while data that it may shadow stays (`CleanupOrder`), so an unfinished cleanup exposes
+/// no deleted row.
 ///
 /// **Resource use.** A step reads or writes about 2 MiB, including data that it drops, and then waits for the
 /// throttle and for [io.helenus.engine.util.throttle.StoragePacer], which `CompactionBacklog` informs. Reads use blocks that

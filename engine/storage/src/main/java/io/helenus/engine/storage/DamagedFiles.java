@@ -9,6 +9,7 @@ import io.helenus.engine.storage.manifest.ManifestEdit;
 import io.helenus.engine.storage.manifest.MissingRanges;
 import io.helenus.engine.storage.verification.VerifiedRange;
 import io.helenus.engine.util.IoAction;
+import io.helenus.gossip.ring.RangeSet;
 import io.helenus.sstable.file.ColdReadException;
 import io.helenus.sstable.file.CorruptSSTableException;
 import io.helenus.sstable.file.SSTableMetadata;
@@ -263,6 +264,28 @@ public final class DamagedFiles {
             }
         });
         table.engine().healer().onDamage();
+    }
+
+    /// As [#markMissing], for tokens that may lack any tombstone. Their reads fail even if this throws, until the node restarts.
+    ///
+    /// @return false if the table has no other replicas, and nothing was marked
+    public boolean markStale(RangeSet tokens) throws IOException {
+        Healer healer = table.engine().healer();
+        if (!healer.canHeal(table)) {
+            return false;
+        }
+        try {
+            changeMissing(entries -> {
+                tokens.ranges().stream()
+                        .map(range -> new MissingRanges.Entry(0, range.first(), range.right()))
+                        .filter(entry -> !entries.contains(entry))
+                        .forEachOrdered(entries::add);
+                table.coverage().setMissing(new MissingRanges(table.directory(), entries));
+            });
+        } finally {
+            healer.onDamage();
+        }
+        return true;
     }
 
     /// Serves missing ranges again, durably.

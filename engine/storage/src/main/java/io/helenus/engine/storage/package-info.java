@@ -44,7 +44,7 @@
 /// | `commitlog/`                             | commit log segments                                                |
 /// | `data/<keyspace>/<table>-<id>/`          | one table; the id is 32 hexadecimal digits                         |
 /// | `…/manifest`                             | the list of the table's files                                      |
-/// | `…/missing-ranges`                       | token ranges of discarded SSTables, until they are streamed again  |
+/// | `…/missing-ranges`                       | discarded or stale token ranges, until they are streamed again     |
 /// | `…/<generation>.sst`                     | one SSTable, or its stub ([io.helenus.engine.backup.cold.files])   |
 /// | `…/<generation>.sst.<kind>-<number>`     | a component derived from the SSTable, such as an index part        |
 /// | `…/<generation>.sst.tmp`, `manifest.tmp` | a file being written; deleted at startup                           |

@@ -153,7 +153,11 @@ public final class CorruptionHealer implements Healer {
         try {
             table.verification().lapse();
             table.damaged().restoreRanges(missing.entries());
-            if (missing.entries().stream().anyMatch(TableHealing::isOfFile)) {
+            if (missing.entries().stream().allMatch(entry -> entry.generation() == 0)) {
+                LOG.warn(
+                        "Table {} has no other replica: this node serves the rows that it has",
+                        table);
+            } else if (missing.entries().stream().anyMatch(TableHealing::isOfFile)) {
                 LOG.warn(
                         "Table {} has no other replica: the rows of its discarded SSTables are lost",
                         table);

@@ -9,6 +9,7 @@ import io.helenus.engine.maintenance.streaming.Transfer;
 import io.helenus.engine.maintenance.streaming.TransferException;
 import io.helenus.engine.maintenance.streaming.TransferException.Reason;
 import io.helenus.engine.maintenance.streaming.Transfers;
+import io.helenus.engine.replication.request.BlockingWaiter;
 import io.helenus.engine.schema.ChangeLogTable;
 import io.helenus.engine.schema.ReplicationGroup;
 import io.helenus.engine.schema.TableSchema;
@@ -42,6 +43,7 @@ final class TableHealing implements AutoCloseable {
     private final ReplicaRefetch refetch;
     private final ShadowedRows shadowed;
     private @Nullable List<SSTableDamage> verified;
+    private boolean isFlushed;
 
     TableHealing(Transfers transfers, TableStore table) {
         this.transfers = transfers;
@@ -87,6 +89,9 @@ final class TableHealing implements AutoCloseable {
     private void heal(ReplicationGroup group) throws TransferException, IOException {
         List<SSTableDamage> files = verified();
         List<Loss> purgeable = purgeable(files);
+        if (!purgeable.isEmpty()) {
+            flushOnce();
+        }
         RangeSet corrupt =
                 files.stream().map(SSTableDamage::lost).reduce(RangeSet.EMPTY, RangeSet::plus);
         RangeSet missing = RangeSet.EMPTY;
@@ -128,6 +133,17 @@ final class TableHealing implements AutoCloseable {
             retire(shadowing);
         }
         restoreDiscarded();
+    }
+
+    /// Shadowed rows are removed from SSTables, but those of a range that has returned to this node may still be in a memtable.
+    private void flushOnce() throws IOException {
+        if (!isFlushed && discarded.stream().anyMatch(entry -> entry.generation() == 0)) {
+            Throwable failure = BlockingWaiter.failureOf(table.flush());
+            if (failure != null) {
+                throw new IOException("Cannot flush the table: " + failure.getMessage(), failure);
+            }
+            isFlushed = true;
+        }
     }
 
     /// The losses whose tombstones a source may have purged by now.
@@ -179,8 +195,7 @@ final class TableHealing implements AutoCloseable {
         }
         table.damaged().restoreRanges(discarded);
         LOG.info(
-                "Table {}: the ranges of discarded SSTables have been streamed from other replicas",
-                table);
+                "Table {}: the missing token ranges have been streamed from other replicas", table);
     }
 
     private static List<VerifiedRange> lapsing(RangeSet tokens) {

@@ -28,7 +28,8 @@
 /// opened again.
 ///
 /// If an operator discards the file first, storage records its token range
-/// ([io.helenus.engine.storage.manifest.MissingRanges]) and fails reads of it until steps 3 and 4 are done.
+/// ([io.helenus.engine.storage.manifest.MissingRanges]) and fails reads of it until steps 3 and 4 are done. A range that returns to this node
+/// without streaming, before its cleanup, is recorded and healed in the same way.
 ///
 /// A replica that keeps reporting corruption of its own in the ranges is skipped. If all do, the file stays until the
 /// operator has restored or discarded it on each of them; the replicas then exchange what they have left. The file also

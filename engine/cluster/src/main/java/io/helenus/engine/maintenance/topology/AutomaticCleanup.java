@@ -36,23 +36,23 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Runs cleanup after this node has lost token ranges, so that stale rows neither occupy the disk nor reappear when a
 /// range comes back. [StaleRanges] carries the obligation over a restart. If a range comes back first, [#dropStaleRows]
-/// removes its rows before it is streamed. If a table has left the data centre, [ReplicaErasure] follows. Any thread.
+/// removes its rows before it is streamed, or healing does if it is not streamed ([RegainedRanges]). If a table has left the data centre, [ReplicaErasure] follows. Any thread.
 ///
 /// A range is lost only when its new replicas have it durably and serve its reads. Cleanup keeps pending ranges, so it
 /// runs while nodes join or leave, and [TableOwnership] stops it only when this node gains a range. A node that leaves the
 /// cluster keeps all its data. So does a keyspace without replicas, such as one with replication factor 0: its former
-/// replicas have the only copies.
+/// replicas have the only copies. For the same reason, a range is not cleaned up while one of its replicas is down.
 ///
 /// While the node loses ranges in steps, a *partial* cleanup follows each of them, as soon as the writes to them have ended. It flushes
 /// nothing, leaves out the files that a later step would rewrite again, and lets the ranges stay stale. The complete cleanup follows
@@ -66,9 +66,13 @@ final class AutomaticCleanup {
 
     private static final long RETRY_NANOS = TimeUnit.MINUTES.toNanos(1);
 
+    /// How often a cleanup that waits for a replica checks whether it is up.
+    private static final long REPLICA_POLL_NANOS = TimeUnit.SECONDS.toNanos(5);
+
     private final TransferEnvironment environment;
     private final Compactions compactions;
     private final ReplicaErasure erasure;
+    private final RegainedRanges regains;
     private final UUID self;
     private final AtomicLong freedBytes = new AtomicLong();
     private final BackgroundTask task;
@@ -85,8 +89,12 @@ final class AutomaticCleanup {
     /// The groups with stale ranges from a step that was not the last. Never iterated.
     private final Set<String> stepping = new HashSet<>();
 
+    /// The groups with stale ranges that this node serves again, and that a table has yet to record as missing. Never iterated.
+    private final Set<String> unmarked = new HashSet<>();
+
     private long
             layout; // counts the changes of this node's ranges; a cleanup for an earlier one ends
+    private boolean isPolling; // for a replica that is down
     private long losses; // counts those that may have taken a range away
 
     private AutomaticCleanup(
@@ -97,6 +105,7 @@ final class AutomaticCleanup {
         this.environment = environment;
         this.compactions = compactions;
         this.erasure = erasure;
+        regains = new RegainedRanges(environment);
         self = environment.cluster().hostId();
         stale = new StaleRanges(files);
         BackgroundTasks tasks = environment.tasks();
@@ -139,6 +148,7 @@ final class AutomaticCleanup {
             }
             foreign.values().removeIf(RangeSet::isEmpty);
         }
+        healServedRanges(state, state);
         recordLosses(foreign, state);
         beginQuietPeriod(foreign);
     }
@@ -169,6 +179,7 @@ final class AutomaticCleanup {
         }
         lostRanges(before, after).forEach((id, ranges) -> lost.merge(id, ranges, RangeSet::plus));
         lost.keySet().stream().filter(id -> losesMore(after, id)).forEach(stepping::add);
+        healServedRanges(before, after);
         recordLosses(lost, after);
         if (before.operations().handovers().isEmpty()
                 && !after.operations().handovers().isEmpty()) {
@@ -244,12 +255,32 @@ final class AutomaticCleanup {
         return carried;
     }
 
+    /// Hands the stale ranges that this node serves again over to healing, before their record here ends. That precedes the requests of
+    /// other nodes, which wait for the listeners of their epoch.
+    private synchronized void healServedRanges(ClusterState before, ClusterState after) {
+        unmarked.clear();
+        for (String id : stale.groups()) {
+            ReplicationGroup group = after.schema().group(id);
+            ReplicationGroup old = before.schema().group(id);
+            // A group without replicas has had no deletions.
+            if (group == null
+                    || (old != null
+                            && !OperationChecks.hasReplicas(before.ring(), before.readBy(old)))) {
+                continue;
+            }
+            RangeSet served = stale.of(id).minus(notServed(after, id, stale.of(id)));
+            if (!served.isEmpty() && !regains.requireHealing(group, served)) {
+                unmarked.add(id);
+            }
+        }
+    }
+
     private void recordLosses(Map<String, RangeSet> lost, ClusterState after) {
         try {
             if (!lost.isEmpty()) {
                 stale.add(lost);
             }
-            stale.retain((group, ranges) -> notServed(after, group, ranges));
+            stale.retain((id, all) -> unmarked.contains(id) ? all : notServed(after, id, all));
             stale.expectLosses(after.nextToMove() != null || !after.relocations().isEmpty());
         } catch (IOException e) {
             LOG.warn(
@@ -291,7 +322,7 @@ final class AutomaticCleanup {
                 || (relocation != null && !relocation.hasMoved());
     }
 
-    /// A range can come back without streaming, as after `assassinate`. Its rows are in use then, and stay.
+    /// A range can come back without streaming, as after `assassinate`. Its rows may be the last copy then, so cleanup leaves them.
     private RangeSet notServed(ClusterState state, String id, RangeSet ranges) {
         ReplicationGroup group = state.schema().group(id);
         return group == null
@@ -311,7 +342,8 @@ final class AutomaticCleanup {
     /// tombstones that shadow them. Blocks.
     ///
     /// This also removes what the node has received as a pending replica. The sources have those writes once they have
-    /// ended, so the ranges stay stale, and streaming waits, for that long.
+    /// ended, so the ranges stay stale, and streaming waits, for that long. While a replica is down, recent SSTables stay: the sources
+    /// still have the tombstones for their rows, but may lack the rows.
     ///
     /// @throws IllegalStateException if it has to be tried again
     void dropStaleRows(List<RangeFetch.Part> parts) {
@@ -353,12 +385,16 @@ final class AutomaticCleanup {
             OwnedTokens kept =
                     _ -> notServed(environment.cluster().state(), id, ranges).complement().ranges();
             ReplicationGroup group = Objects.requireNonNull(state.schema().group(id));
+            boolean keepsRecent =
+                    !regains.degraded(state, group).intersect(ranges).isEmpty()
+                            && !hasLeftDatacenter(state, group);
             List<TableSchema> left =
                     cleanUp(
                             group,
                             ranges,
                             () -> hasLostNothingSince(begun),
-                            table -> compactions.cleanup(table, kept));
+                            kept,
+                            table -> keepsRecent ? regains.mayHaveDeletedRows(table) : _ -> true);
             if (!left.isEmpty()) {
                 throw new IOException(
                         "tables %s have a corrupt SSTable or are not open".formatted(left));
@@ -432,6 +468,7 @@ final class AutomaticCleanup {
                 || !state.servesReads(node)) {
             return Next.IDLE; // the next step of its own operation schedules it again
         }
+        Set<UUID> down = regains.downNodes(state);
         try {
             if (isQuiet) {
                 eraseDropped();
@@ -443,8 +480,12 @@ final class AutomaticCleanup {
                         || !OperationChecks.hasReplicas(state.ring(), group.replication())) {
                     continue;
                 }
-                if (!isQuiet || awaitsLastStep(state, group.id())) {
-                    failures.addAll(cleanUpPartly(state, group));
+                RangeSet held = held(state, group);
+                if (!held.isEmpty()) {
+                    runAgainUnlessStillDown(down);
+                }
+                if (!isQuiet || !held.isEmpty() || awaitsLastStep(state, group.id())) {
+                    failures.addAll(cleanUpPartly(state, group, held));
                     incomplete.add(group.id());
                 } else if (!cleanUpCompletely(state, group, scheduled)) {
                     incomplete.add(group.id());
@@ -465,6 +506,31 @@ final class AutomaticCleanup {
             }
         }
         return Next.IDLE;
+    }
+
+    private synchronized void runAgainUnlessStillDown(Set<UUID> down) {
+        if (!isPolling) {
+            isPolling = true;
+            environment.timer().after(REPLICA_POLL_NANOS, () -> poll(down));
+        }
+    }
+
+    /// A run reads the index of every SSTable, so it waits for a node to come or go.
+    private synchronized void poll(Set<UUID> down) {
+        isPolling = false;
+        if (down.isEmpty() || !down.equals(regains.downNodes(environment.cluster().state()))) {
+            task.runAfter(0);
+        } else if (!stale.isEmpty()) {
+            runAgainUnlessStillDown(down);
+        }
+    }
+
+    /// The stale ranges whose rows stay for now, because a replica that is down may have lost its copy.
+    private synchronized RangeSet held(ClusterState state, ReplicationGroup group) {
+        RangeSet lost = stale.of(group.id());
+        return lost.isEmpty() || hasLeftDatacenter(state, group)
+                ? RangeSet.EMPTY
+                : lost.minus(owned(state, group)).intersect(regains.degraded(state, group));
     }
 
     /// A group without stale ranges waits too, or each step would flush its tables.
@@ -495,9 +561,9 @@ final class AutomaticCleanup {
     /// One table's failure does not stop the others, whose cleanup may free the space that it lacks.
     ///
     /// @return the failures
-    private List<IOException> cleanUpPartly(ClusterState state, ReplicationGroup group)
-            throws IOException {
-        RangeSet due = due(group.id());
+    private List<IOException> cleanUpPartly(
+            ClusterState state, ReplicationGroup group, RangeSet held) throws IOException {
+        RangeSet due = due(group.id()).minus(held);
         if (due.isEmpty() && !losesMore(state, group.id())) {
             return List.of();
         }
@@ -528,11 +594,7 @@ final class AutomaticCleanup {
             throws IOException {
         RangeSet foreign = owned(state, group).complement();
         boolean isComplete =
-                cleanUp(
-                                group,
-                                foreign,
-                                () -> isCurrent(scheduled),
-                                table -> compactions.cleanup(table, allBut(foreign)))
+                cleanUp(group, foreign, () -> isCurrent(scheduled), allBut(foreign), _ -> _ -> true)
                         .isEmpty();
         if (needsErasure(state, group, scheduled)) {
             erasure.erase(group, foreign);
@@ -575,12 +637,14 @@ final class AutomaticCleanup {
     }
 
     /// @param isWanted once it is false, no further table is cleaned up
+    /// @param chosen selects the files of a table
     /// @return the tables that may still have foreign rows, because cleanup could not read them
     private List<TableSchema> cleanUp(
             ReplicationGroup group,
             RangeSet foreign,
             BooleanSupplier isWanted,
-            Function<TableStore, CompletableFuture<Compactions.Outcome>> cleanup)
+            OwnedTokens kept,
+            Function<TableSchema, Predicate<SSTable>> chosen)
             throws IOException {
         List<TableSchema> left = new ArrayList<>();
         for (TableSchema schema : group.storedTables()) {
@@ -601,7 +665,9 @@ final class AutomaticCleanup {
             long lapses = table.verification().lapses();
             var _ = TopologyChangeDriver.await(table.flush());
             if (hasDataIn(table, foreign) && isWanted.getAsBoolean()) {
-                Compactions.Outcome outcome = TopologyChangeDriver.await(cleanup.apply(table));
+                Compactions.Outcome outcome =
+                        TopologyChangeDriver.await(
+                                compactions.cleanup(table, kept, chosen.apply(schema)));
                 if (outcome.stopped() > 0) {
                     throw new IOException("the cleanup of table %s was stopped".formatted(table));
                 }
@@ -634,7 +700,9 @@ final class AutomaticCleanup {
     private synchronized void finish(ClusterState state, long scheduled, Set<String> incomplete)
             throws IOException {
         if (isCurrent(scheduled)) {
-            stale.retain((id, all) -> incomplete.contains(id) ? all : regained(state, id));
+            healServedRanges(state, state);
+            stale.retain((id, all) ->
+                    incomplete.contains(id) || unmarked.contains(id) ? all : regained(state, id));
             stepping.retainAll(incomplete);
         }
     }

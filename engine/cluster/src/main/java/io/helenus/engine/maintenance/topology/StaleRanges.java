@@ -8,6 +8,7 @@ import io.helenus.engine.storage.metadatalog.MetadataFiles;
 import io.helenus.gossip.ring.RangeSet;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -59,6 +60,10 @@ final class StaleRanges {
 
     boolean isEmpty() {
         return byGroup.isEmpty();
+    }
+
+    List<String> groups() {
+        return List.copyOf(byGroup.keySet());
     }
 
     RangeSet of(String group) {

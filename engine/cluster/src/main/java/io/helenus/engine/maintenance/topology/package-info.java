@@ -24,6 +24,7 @@
 /// | `ReplicationChangeDriver` | moves data after a change of a replication group's replication; runs several groups concurrently |
 /// | `ReplicationPlan`, `ReplicationStreams` | which nodes fetch what for it; start and poll them, and serve `FETCH_KEYSPACE` |
 /// | `AutomaticCleanup`, `StaleRanges` | remove the rows of lost ranges, at the latest before such a range is streamed again |
+/// | `RegainedRanges` | which stale rows may be the last copy; hands a range that returns without streaming to healing |
 /// | `ReplicaErasure` | removes a table that has left the data centre from the Paxos state, hints, batchlog and commit log |
 /// | `StreamingServices` | starts streaming, healing and automatic cleanup on a node |
 /// | `TableOwnership` | the token ranges that cleanup must keep |
@@ -145,6 +146,14 @@
 /// If a source has a corrupt SSTable, the affected pages are read from the other replicas. If there is none, or a node
 /// keeps rejecting requests, streaming is *blocked*: it stops until it is requested again. The operator's command then
 /// fails, while a bootstrap keeps retrying.
+///
+/// # Why no deleted row returns
+///
+/// - Cleanup removes no tombstone before the rows that it covers ([io.helenus.engine.compaction]). What is left of a lost range therefore
+///   never shows a row that was deleted before the loss.
+/// - It lacks the later deletions, whose tombstones the replicas may have purged. A node that streams the range again first removes
+///   these stale rows. While a replica is down, it keeps the SSTables that are younger than `gc_grace_seconds`, less a day.
+/// - A node that gains the range without streaming records it as missing. Healing then streams it, and replaces the old rows.
 ///
 /// # Messages
 ///

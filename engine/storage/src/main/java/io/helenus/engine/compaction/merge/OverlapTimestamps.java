@@ -7,7 +7,10 @@ import io.helenus.engine.storage.lifecycle.View;
 import io.helenus.engine.storage.lifecycle.ViewPins;
 import io.helenus.engine.storage.memtable.CountedMemtable;
 import io.helenus.engine.storage.memtable.MemtableCursor;
+import io.helenus.engine.storage.read.TokenKeys;
 import io.helenus.engine.storage.write.ReplayableWrites;
+import io.helenus.gossip.ring.RangeSet;
+import io.helenus.gossip.ring.TokenRange;
 import io.helenus.sstable.file.CorruptSSTableException;
 import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.file.SSTablePoint;
@@ -115,6 +118,29 @@ public final class OverlapTimestamps implements AutoCloseable {
         return outside;
     }
 
+    /// Whether a memtable has anything in some ranges that is as old as a timestamp, or older.
+    public boolean memtablesHoldUpTo(long timestamp, RangeSet tokens) {
+        View view = pins.pin(slot, table.tracker());
+        try {
+            return memtablesHoldUpTo(view, timestamp, tokens);
+        } finally {
+            pins.unpin(slot);
+        }
+    }
+
+    private boolean memtablesHoldUpTo(View view, long timestamp, RangeSet tokens) {
+        for (TokenRange range : tokens.ranges()) {
+            byte[] start = TokenKeys.start(range);
+            byte[] end = TokenKeys.end(range);
+            for (CountedMemtable memtable : view.memtables) {
+                if (memtable.memtable().holdsUpTo(timestamp, start, end, cursor)) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
     /// Whether a memtable of the table, or what is on its way here, may have anything as old as this,
     /// or older. Looks through all memtables if need be. The SSTables outside count too: a flush or a stream may have
     /// ended since the caller listed its files.
@@ -124,10 +150,8 @@ public final class OverlapTimestamps implements AutoCloseable {
         }
         View view = pins.pin(slot, table.tracker());
         try {
-            for (CountedMemtable memtable : view.memtables) {
-                if (memtable.memtable().holdsUpTo(timestamp, cursor)) {
-                    return true;
-                }
+            if (memtablesHoldUpTo(view, timestamp, RangeSet.ALL)) {
+                return true;
             }
             FileRuns _ = outside(view);
             if (oldestOutside <= timestamp) {

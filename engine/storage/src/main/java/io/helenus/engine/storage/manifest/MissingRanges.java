@@ -14,8 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The token ranges of a table's discarded SSTables that have not been streamed from other replicas yet. Reads of them
-/// fail. Immutable; the file exists only while there are any.
+/// The token ranges that a table has to stream from other replicas: those of discarded SSTables, and those that have returned to this node
+/// with stale rows. Reads of them fail. Immutable; the file exists only while there are any.
 ///
 /// | field of `missing-ranges` | type | meaning |
 /// |---|---|---|
@@ -35,7 +35,7 @@ public record MissingRanges(Path directory, List<Entry> entries) {
 
     /// The tokens of one SSTable, both inclusive.
     ///
-    /// @param generation 0 if it is unknown; negative if the entry is of a restore
+    /// @param generation 0 if the tombstones that the tokens lack are of no known file; negative if the entry is of a restore
     public record Entry(long generation, long firstToken, long lastToken) {
         /// The whole table, on a node that has missed the restore that completed at a schema epoch.
         public static Entry ofRestore(long schemaEpoch) {
@@ -47,9 +47,11 @@ public record MissingRanges(Path directory, List<Entry> entries) {
         }
 
         public String cause() {
-            return generation < 0
-                    ? "this node has missed a restore of the table"
-                    : "the file was discarded";
+            return switch (Long.signum(generation)) {
+                case -1 -> "this node has missed a restore of the table";
+                case 0 -> "this node may have rows that were deleted";
+                default -> "the file was discarded";
+            };
         }
 
         public boolean overlaps(long first, long last) {

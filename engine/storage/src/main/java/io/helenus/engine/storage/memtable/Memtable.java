@@ -192,11 +192,21 @@ public final class Memtable {
         return cursor.beforeTimestamp() != RowCursor.NO_DELETION;
     }
 
-    /// Whether something was written with this timestamp or an older one. Looks through all of it
+    /// Whether something between two keys was written with this timestamp or an older one. Looks through all of it
     /// until it finds that.
-    public boolean holdsUpTo(long timestamp, MemtableCursor cursor) {
-        byte[] all = {};
-        cursor.open(this, all, 0, 0, all, 0, -1, false);
+    ///
+    /// @param end exclusive; null for none
+    public boolean holdsUpTo(
+            long timestamp, byte[] start, byte @Nullable [] end, MemtableCursor cursor) {
+        cursor.open(
+                this,
+                start,
+                0,
+                start.length,
+                end == null ? start : end,
+                0,
+                end == null ? -1 : end.length,
+                false);
         TimestampBounds bounds = new TimestampBounds();
         RowView row = new RowView();
         try {

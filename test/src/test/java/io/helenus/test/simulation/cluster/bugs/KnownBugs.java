@@ -19,6 +19,7 @@ public final class KnownBugs {
         all.add(LookupBugs.LATER_SCHEMA);
         all.addAll(SiblingBugs.ALL);
         all.addAll(TopologyBugs.ALL);
+        all.add(CleanupBugs.TOMBSTONE_FIRST);
         all.addAll(FailoverBugs.ALL);
         all.addAll(RepairBugs.ALL);
         all.addAll(BackupBugs.ALL);

@@ -72,7 +72,7 @@ public record DamageRoutes(StorageEngine storage, TableSelection tables) {
                             .put("bytes", 0)
                             .put(
                                     "damage",
-                                    (entry.generation() < 0 ? entry.cause() : "discarded")
+                                    (entry.generation() <= 0 ? entry.cause() : "discarded")
                                             + "; its token range has not been streamed from other replicas yet"));
         }
     }

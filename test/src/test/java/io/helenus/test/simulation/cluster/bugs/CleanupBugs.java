@@ -1,0 +1,24 @@
+package io.helenus.test.simulation.cluster.bugs;
+
+/// Bugs that bring deleted data back.
+public final class CleanupBugs {
+    public static final KnownBug TOMBSTONE_FIRST =
+            KnownBug.of(
+                    "cleanup drops a tombstone before the rows that it covers",
+                    0,
+                    "batches bootstrap steps",
+                    "compaction/CleanupOrder.java",
+                    "return !file.isOpen() || file.reader().metadata().minDropTime() != Long.MAX_VALUE;",
+                    "return false;");
+
+    public static final KnownBug STALE_RANGE =
+            KnownBug.of(
+                    "a range that returns without streaming is served with its stale rows",
+                    0,
+                    "",
+                    "maintenance/topology/RegainedRanges.java",
+                    "if (mayHaveRows &&",
+                    "if (ranges.isEmpty() &&");
+
+    private CleanupBugs() {}
+}
