@@ -48,6 +48,7 @@ import io.helenus.engine.replication.sync.ReplicaSync;
 import io.helenus.engine.replication.sync.SharedPaxosRows;
 import io.helenus.engine.replication.transaction.Transactions;
 import io.helenus.engine.replication.view.update.BaseTableWriter;
+import io.helenus.engine.replication.view.update.ReturningRowCheck;
 import io.helenus.engine.replication.view.update.ViewUpdateSender;
 import io.helenus.engine.replication.write.ReplayWriter;
 import io.helenus.engine.replication.write.ReplicatedWrites;
@@ -145,8 +146,11 @@ public final class CoordinatorComponents {
                         environment.queued());
         BatchIds batchIds = new BatchIds(wallMicros, random);
         environment.clock().track(batchIds);
+        ReturningRowCheck returning = new ReturningRowCheck(storage, environment, calls);
+        writes.checkViewRowsWith(returning);
         baseTables.passTo(
-                new ViewUpdateSender(storage, calls, batchlog, environment.tables(), batchIds),
+                new ViewUpdateSender(
+                        storage, calls, batchlog, environment.tables(), batchIds, returning),
                 batchlog,
                 batchIds);
         replicatedWrites = new ReplicatedWrites(calls);

@@ -23,6 +23,7 @@ import io.helenus.engine.replication.write.MutationBatch;
 import io.helenus.engine.replication.write.WriteCompletion;
 import io.helenus.engine.schema.ReplicationParams;
 import io.helenus.engine.schema.TableOptions;
+import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.schema.TableTrait;
 import io.helenus.engine.storage.lookup.Lookup;
 import io.helenus.engine.storage.mutation.MutationWriter;
@@ -219,6 +220,11 @@ final class Counters {
                     @Override
                     public Lookup<ReplicatedTable> lookup(UUID id, long schemaEpoch) {
                         return new Lookup.NotYetKnown<>(id);
+                    }
+
+                    @Override
+                    public @Nullable TableSchema schemaOf(UUID id) {
+                        return null;
                     }
 
                     @Override

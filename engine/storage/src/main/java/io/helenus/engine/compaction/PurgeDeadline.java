@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/// Enforces [io.helenus.engine.storage.Erasure#deadlineSeconds] for the files of one table. A *purge* flushes the table, merges all its
+/// Enforces [io.helenus.engine.storage.Erasure#withinSeconds] for the files of one table. A *purge* flushes the table, merges all its
 /// SSTables and rewrites its manifest. One begins twice within the limit, which leaves half of it for the work. Planning's thread, except
 /// for [#miss].
 final class PurgeDeadline {
@@ -49,8 +49,7 @@ final class PurgeDeadline {
     void advance(long shortestSeconds, Runnable replan) {
         // The batchlog and the Paxos state have mutations of all tables, which they keep for up to
         // half of the limit.
-        long within =
-                isSystem() ? shortestSeconds / 2 : store.settings().erasure().deadlineSeconds();
+        long within = isSystem() ? shortestSeconds / 2 : store.settings().erasure().withinSeconds();
         if (within == 0) {
             return;
         }
@@ -122,12 +121,9 @@ final class PurgeDeadline {
         if (files.stream().anyMatch(file -> file.reader().metadata().minDropTime() <= now)) {
             return true;
         }
-        // Otherwise the deadline is for dead view rows, and each has a tombstone or has expired.
-        boolean erasesAll = isSystem() || store.settings().erasure().isBounded();
-        return erasesAll
-                && (FileRuns.of(files).count() > 1
-                        || store.settings().dropped() != null
-                        || files.stream().anyMatch(file -> file.reader().hasBorrowedDictionary()));
+        return FileRuns.of(files).count() > 1
+                || store.settings().dropped() != null
+                || files.stream().anyMatch(file -> file.reader().hasBorrowedDictionary());
     }
 
     private void end(boolean isComplete) {

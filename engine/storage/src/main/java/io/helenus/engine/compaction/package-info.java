@@ -31,7 +31,6 @@
 /// `FileRewrites` splits or recompresses single files.
 ///
 /// **Erasure.** For a table with `purge_within_seconds`, `PurgeDeadline` schedules a `FullMerge` and stores its time in the manifest.
-/// It does the same for a view whose dead rows have to lose their values within the base table's `gc_grace_seconds`.
 /// `system.paxos` and `system.batches` follow the shortest limit of the node's tables. [io.helenus.engine.storage] erases the commit log,
 /// and [io.helenus.engine.replication.sync] deletes committed Paxos proposals.
 ///

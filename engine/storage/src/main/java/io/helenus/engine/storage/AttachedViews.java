@@ -5,7 +5,6 @@ import io.helenus.sstable.model.ByteWriter;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
-import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -30,15 +29,6 @@ public interface AttachedViews {
         public Write with(ByteWriter piece) {
             return new Write(table, () -> piece, piece.length(), token, timestamp);
         }
-    }
-
-    /// What this node is for a base partition.
-    enum ReplicaRole {
-        /// The only node of the cluster.
-        ONLY,
-        NATURAL,
-        /// A pending replica, or none.
-        OTHER
     }
 
     /// What follows from some rows that are there.
@@ -69,13 +59,13 @@ public interface AttachedViews {
     ///
     /// @param writes of which those to `base` count
     /// @param nowSeconds when what they delete has been deleted
-    /// @param roles by the token of a base partition
+    /// @param isOnlyReplica whether no other node has rows of `base` or of its views
     /// @param baseWrites receives, during [Changes#next], mutations of `base` to apply together with the writes
     Changes changes(
             TableStore base,
             WriteBatch writes,
             long nowSeconds,
-            LongFunction<ReplicaRole> roles,
+            boolean isOnlyReplica,
             Consumer<ByteWriter> baseWrites);
 
     /// Estimates how many bytes of a base mutation the views copy, all together. Reads no stored row.

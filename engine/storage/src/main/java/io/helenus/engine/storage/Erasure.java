@@ -5,17 +5,14 @@ import io.helenus.sstable.model.PurgingCursor;
 import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowReader;
 import java.util.Collection;
-import java.util.function.LongSupplier;
 
 /// Which deleted data of a table leaves the disk early: all of it within the option `purge_within_seconds`, and the values of dead view
 /// rows at the next compaction.
 ///
 /// @param withinSeconds 0 for no bound
 /// @param deciding see [io.helenus.sstable.model.PurgeRules#deciding]
-/// @param deadRowSeconds how long a dead view row may keep its values before a returning base row could revive a deleted one; 0 for no
-///     bound. It changes with the ring
-public record Erasure(long withinSeconds, int deciding, LongSupplier deadRowSeconds) {
-    public static final Erasure NONE = new Erasure(0, RowReader.ALL, () -> 0);
+public record Erasure(long withinSeconds, int deciding) {
+    public static final Erasure NONE = new Erasure(0, RowReader.ALL);
 
     /// The bound of the files that these tables share; 0 if none of them has one.
     public static long shortestSeconds(Collection<TableStore> tables) {
@@ -28,14 +25,6 @@ public record Erasure(long withinSeconds, int deciding, LongSupplier deadRowSeco
 
     public boolean isBounded() {
         return withinSeconds > 0;
-    }
-
-    /// The shorter of the two bounds, which compaction has to meet; 0 for none.
-    public long deadlineSeconds() {
-        long deadRows = purgesDeadViewRows() ? deadRowSeconds.getAsLong() : 0;
-        return isBounded() && deadRows > 0
-                ? Math.min(withinSeconds, deadRows)
-                : Math.max(withinSeconds, deadRows);
     }
 
     /// Whether the table is a view whose dead rows lose their values without a grace period.

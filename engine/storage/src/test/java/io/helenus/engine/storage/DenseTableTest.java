@@ -137,8 +137,7 @@ class DenseTableTest {
         t.table()
                 .alter(
                         Altered.withErasure(
-                                t.table().settings(),
-                                new Erasure(seconds, RowReader.ALL, () -> 0)));
+                                t.table().settings(), new Erasure(seconds, RowReader.ALL)));
     }
 
     private void flush() {

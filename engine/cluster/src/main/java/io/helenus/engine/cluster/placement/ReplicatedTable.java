@@ -25,6 +25,7 @@ public final class ReplicatedTable {
     private final ThroughputCap throughputCap;
     private final long incarnation;
     private final DroppedCells droppedCells;
+    private final boolean repairsReads;
 
     /// @param hasStatic whether its partitions may have static columns
     public ReplicatedTable(
@@ -34,6 +35,17 @@ public final class ReplicatedTable {
             TableOptions options,
             long incarnation,
             DroppedCells droppedCells) {
+        this(store, replicas, hasStatic, options, incarnation, droppedCells, true);
+    }
+
+    private ReplicatedTable(
+            TableStore store,
+            TableReplicas replicas,
+            boolean hasStatic,
+            TableOptions options,
+            long incarnation,
+            DroppedCells droppedCells,
+            boolean mayRepairReads) {
         this.droppedCells = droppedCells;
         this.incarnation = incarnation;
         this.store = store;
@@ -42,6 +54,17 @@ public final class ReplicatedTable {
         this.options = options;
         scope = options.dynamodb().scope();
         throughputCap = options.throughputCap();
+        // Another region's write reaches the replicas one by one, and no register orders it.
+        repairsReads =
+                mayRepairReads
+                        && (options.readRepair() == ReadRepair.BLOCKING
+                                || scope != DecisionScope.CLUSTER);
+    }
+
+    /// The table for a read that must not write to the replicas.
+    public ReplicatedTable withoutReadRepair() {
+        return new ReplicatedTable(
+                store, replicas, hasStatic, options, incarnation, droppedCells, false);
     }
 
     /// The table for internal requests, whose `ALL` means every replica that exists. For a client it means the replication
@@ -53,7 +76,8 @@ public final class ReplicatedTable {
                 hasStatic,
                 options,
                 incarnation,
-                droppedCells);
+                droppedCells,
+                repairsReads);
     }
 
     public TableStore store() {
@@ -118,8 +142,7 @@ public final class ReplicatedTable {
 
     /// Whether replicas that lack what a read has found are told before it is answered.
     public boolean repairsReads() {
-        // Another region's write reaches the replicas one by one, and no register orders it.
-        return options.readRepair() == ReadRepair.BLOCKING || scope != DecisionScope.CLUSTER;
+        return repairsReads;
     }
 
     /// After how long a read asks one more replica, or [SpeculativeRetryDelay#NEVER].

@@ -1,9 +1,11 @@
 package io.helenus.engine.cluster.placement;
 
+import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.schema.TableTrait;
 import io.helenus.engine.storage.lookup.Lookup;
 import java.util.List;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /// Finds tables with their replica placement, by this node's current schema. Any thread.
 public interface TableCatalog {
@@ -14,6 +16,9 @@ public interface TableCatalog {
     default Lookup<ReplicatedTable> lookup(UUID id) {
         return lookup(id, 0);
     }
+
+    /// Null if the schema has no such table.
+    @Nullable TableSchema schemaOf(UUID id);
 
     /// In order of id, including the tables that are not open.
     List<UUID> idsWith(TableTrait trait);

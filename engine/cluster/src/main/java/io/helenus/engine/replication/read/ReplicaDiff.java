@@ -3,7 +3,6 @@ package io.helenus.engine.replication.read;
 import io.helenus.engine.cluster.placement.ReplicaNode;
 import io.helenus.engine.replication.replica.protocol.KeyRange;
 import io.helenus.engine.replication.replica.protocol.ReadResponse;
-import io.helenus.engine.replication.replica.protocol.ReadResponseCursor;
 import io.helenus.engine.storage.Erasure;
 import io.helenus.engine.storage.mutation.MutationWriter;
 import io.helenus.sstable.model.ByteWriter;
@@ -37,11 +36,11 @@ public final class ReplicaDiff {
         private final @Nullable ReversedEntries buffered;
         private boolean isAtEnd;
 
-        Side(ReplicaNode replica, ReadResponseCursor response) {
+        Side(ReplicaNode replica, RowCursor response) {
             this.replica = replica;
             int deciding = erasure.purgesDeadViewRows() ? erasure.deciding() : RowReader.ALL;
             buffered = reversed ? new ReversedEntries(deciding) : null;
-            cursor = erasure.withoutDeadViewRows(response);
+            cursor = response;
             isAtEnd = cursor.next() == Kind.END;
         }
 
@@ -131,8 +130,8 @@ public final class ReplicaDiff {
         List<Side> sides = new ArrayList<>();
         byte[] end = null;
         for (int i = 0; i < sources.length; i++) {
-            sources[i] = answers.get(i).open(section, reversed);
-            sides.add(new Side(result.from().get(i), answers.get(i).open(section, reversed)));
+            sources[i] = open(answers.get(i), section);
+            sides.add(new Side(result.from().get(i), open(answers.get(i), section)));
             end = nearer(end, answers.get(i).rest(section));
         }
         byte[] deletionsEnd =
@@ -177,6 +176,10 @@ public final class ReplicaDiff {
             }
             finish(side);
         }
+    }
+
+    private RowCursor open(ReadResponse response, int section) {
+        return DeadRowFilter.open(response, section, reversed, erasure.deciding());
     }
 
     /// Where answers end or, if that is within a row, behind it: a deletion of a range is of whole rows.

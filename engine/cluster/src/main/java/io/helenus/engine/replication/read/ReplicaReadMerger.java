@@ -13,6 +13,7 @@ import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.MergeCursor;
 import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowKeys;
+import io.helenus.sstable.model.RowReader;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -410,9 +411,13 @@ public final class ReplicaReadMerger implements RowAccess {
         private RowCursor merge(ReadRound.Result result, int section) {
             List<ReadResponse> answers = result.responses();
             RowCursor[] sources = new RowCursor[result.isIdentical(section) ? 1 : answers.size()];
+            int deciding =
+                    sources.length == 1
+                            ? RowReader.ALL
+                            : command.table().store().settings().erasure().deciding();
             restAt = null;
             for (int i = 0; i < sources.length; i++) {
-                sources[i] = answers.get(i).open(section, range.reversed);
+                sources[i] = DeadRowFilter.open(answers.get(i), section, range.reversed, deciding);
                 hasResumedWithGaps |= hasResumed && answers.get(i).hasGaps();
                 byte[] rest = answers.get(i).rest(section);
                 if (rest != null && (restAt == null || isBefore(rest, 0, rest.length, restAt))) {

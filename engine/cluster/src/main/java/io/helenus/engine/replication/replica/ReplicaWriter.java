@@ -47,6 +47,15 @@ public final class ReplicaWriter {
                 Consumer<WriteBatch> next);
     }
 
+    /// Checks the writes to views that may revive deleted values.
+    public interface ViewRowCheck {
+        /// Does not block.
+        boolean isNeeded(WriteBatch batch);
+
+        /// Fails the task, or runs the write, on another thread.
+        void check(WriteBatch batch, WriteCallback task, Runnable write);
+    }
+
     private final StorageEngine storage;
     private final ViewMaintenance views;
     private final ReplicaAdmission admission;
@@ -56,6 +65,7 @@ public final class ReplicaWriter {
     private volatile ChangeFence fence = ChangeFence.NONE;
     private volatile @Nullable String fullDisk;
     private volatile @Nullable CommitCheck commits;
+    private volatile @Nullable ViewRowCheck viewRows;
 
     /// @param timeouts for writes that bring no deadline
     public ReplicaWriter(
@@ -80,6 +90,11 @@ public final class ReplicaWriter {
     /// Called once, before the first write.
     public void checkCommitsWith(CommitCheck check) {
         commits = check;
+    }
+
+    /// Called once, before the first write.
+    public void checkViewRowsWith(ViewRowCheck check) {
+        viewRows = check;
     }
 
     /// Rejects client writes, hints and repairs that add data to user tables. Paxos commits and read repairs still pass,
@@ -255,6 +270,15 @@ public final class ReplicaWriter {
     }
 
     private void begin(WriteBatch batch, Durability durability, WriteCallback callback) {
+        ViewRowCheck check = viewRows;
+        if (check != null && check.isNeeded(batch)) {
+            check.check(batch, callback, () -> writeOrEnqueue(batch, durability, callback));
+        } else {
+            writeOrEnqueue(batch, durability, callback);
+        }
+    }
+
+    private void writeOrEnqueue(WriteBatch batch, Durability durability, WriteCallback callback) {
         if (storage.mayWrite()) {
             writeNow(batch, durability, callback);
         } else {

@@ -14,7 +14,6 @@ import io.helenus.sstable.model.RowCursor;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
-import java.util.function.LongFunction;
 
 /// The materialized views of one table. Immutable; any thread.
 public final class TableViews implements AttachedViews {
@@ -39,9 +38,10 @@ public final class TableViews implements AttachedViews {
             TableStore table,
             WriteBatch writes,
             long nowSeconds,
-            LongFunction<ReplicaRole> roles,
+            boolean isOnlyReplica,
             Consumer<ByteWriter> baseWrites) {
-        return new ViewChanges(table, base, mappings, writes, nowSeconds, roles, baseWrites);
+        return new ViewChanges(
+                table, base, mappings, writes, nowSeconds, isOnlyReplica, baseWrites);
     }
 
     @Override

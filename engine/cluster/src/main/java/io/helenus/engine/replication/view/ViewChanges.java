@@ -24,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /// Computes the view updates of some writes to a base table, under the locks of their partitions. They come in parts of
@@ -44,7 +43,7 @@ final class ViewChanges implements AttachedViews.Changes {
     private final TableSchema base;
     private final List<ViewMapping> mappings;
     private final long nowSeconds;
-    private final LongFunction<AttachedViews.ReplicaRole> roles;
+    private final boolean isOnlyReplica;
     private final List<PartitionChange> changes;
     private final BaseKey key;
     private final RowReconciler reconciler = new RowReconciler();
@@ -80,13 +79,13 @@ final class ViewChanges implements AttachedViews.Changes {
             List<ViewMapping> mappings,
             WriteBatch writes,
             long nowSeconds,
-            LongFunction<AttachedViews.ReplicaRole> roles,
+            boolean isOnlyReplica,
             Consumer<ByteWriter> baseWrites) {
         this.table = table;
         this.base = base;
         this.mappings = mappings;
         this.nowSeconds = nowSeconds;
-        this.roles = roles;
+        this.isOnlyReplica = isOnlyReplica;
         key = new BaseKey(base);
         changes = new ArrayList<>(writes.count());
         Map<ByteBuffer, PartitionChange> byKey = new HashMap<>(); // never iterated
@@ -134,9 +133,8 @@ final class ViewChanges implements AttachedViews.Changes {
     public List<AttachedViews.Write> next(ReadContext context, ReadMode mode) {
         List<AttachedViews.Write> updates = new ArrayList<>();
         BaseRows reader = new BaseRows();
-        long purgeSeconds = nowSeconds - base.options().gcGraceSeconds();
         StaleViewRows stale =
-                new StaleViewRows(table.engine(), context, mode, reader, purgeSeconds);
+                isOnlyReplica ? new StaleViewRows(table.engine(), context, mode, reader) : null;
         List<ViewRows> views = new ArrayList<>(mappings.size());
         SourceItems items = new SourceItems();
         mappings.forEach(mapping -> views.add(new ViewRows(mapping, key, stale, items)));
@@ -151,7 +149,6 @@ final class ViewChanges implements AttachedViews.Changes {
                 if (!change.isEmpty()) {
                     key.atPartition(change.partition);
                 }
-                stale.setRole(roles.apply(token));
                 ViewWrites out = new ViewWrites(schemaEpoch, true);
                 long timestamp = follow(change, new Source(view, reader, mode), views, out);
                 // A restore or import completes without the base replicas that are down, so its

@@ -297,8 +297,8 @@ final class ViewRowWriter {
 
     /// Deletes what the row has kept from an earlier time that it was there, and the base row no longer has. The base table
     /// may have forgotten since that it was deleted.
-    void cleanCells(StaleViewRows.Found stale, byte @Nullable [] entry, int nowSeconds) {
-        byte[] old = stale.row().entry;
+    void cleanCells(BaseRow stale, byte @Nullable [] entry, int nowSeconds) {
+        byte[] old = stale.entry;
         if (old == null) {
             return;
         }
@@ -315,7 +315,7 @@ final class ViewRowWriter {
         while (row.nextCell()) {
             CellView cell = row.cell();
             boolean isOwn = !ViewMapping.isHidden(cell.columnId());
-            if (isOwn && isStale(cell, stale.newestTimestamp()) && !has.get(cell.columnId())) {
+            if (isOwn && !cell.isTombstone() && !has.get(cell.columnId())) {
                 writer.tombstone(cell.columnId(), cell.timestamp(), nowSeconds);
             }
         }
@@ -329,11 +329,7 @@ final class ViewRowWriter {
     ///
     /// @param before the stored base elements in the same range of paths
     void cleanElements(
-            List<Element> left,
-            long newestTimestamp,
-            List<Element> before,
-            List<Element> changed,
-            int nowSeconds) {
+            List<Element> left, List<Element> before, List<Element> changed, int nowSeconds) {
         if (left.isEmpty()) {
             return;
         }
@@ -343,7 +339,7 @@ final class ViewRowWriter {
         for (Element each : left) {
             element.wrap(each.value(), 0, each.value().length);
             if (!element.isColumnDeletion()
-                    && isStale(element.cell(), newestTimestamp)
+                    && !element.cell().isTombstone()
                     && !known.contains(ByteBuffer.wrap(each.suffix()))) {
                 position.clear().writeBytes(key.position()).writeBytes(each.suffix());
                 RowWriter.elementTombstone(
@@ -354,9 +350,5 @@ final class ViewRowWriter {
                 mutation().entry(position, value);
             }
         }
-    }
-
-    private static boolean isStale(CellView cell, long newestTimestamp) {
-        return !cell.isTombstone() && cell.timestamp() <= newestTimestamp;
     }
 }

@@ -5,7 +5,6 @@ import io.helenus.sstable.model.RowReconciler;
 import io.helenus.sstable.model.RowView;
 import java.util.Arrays;
 import java.util.List;
-import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /// Computes the view updates for a change to one base row. They depend only on the previous row and the change, and may
@@ -14,9 +13,8 @@ public final class ViewRows {
     /// How far the elements of a base row have been copied to its new view row.
     ///
     /// @param from suffix of the next element
-    /// @param staleUpTo see [StaleViewRows.Found]; empty if no cell of the view row may be deleted
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    record Move(ViewKey place, byte[] from, OptionalLong staleUpTo) {}
+    record Move(ViewKey place, byte[] from) {}
 
     private final ViewMapping mapping;
     private final @Nullable StaleViewRows stale;
@@ -120,7 +118,7 @@ public final class ViewRows {
             return null;
         }
         writer.elements(change.elements, all);
-        StaleViewRows.Found left = stale == null ? null : stale.find(mapping, place);
+        BaseRow left = stale == null ? null : stale.find(mapping, place, BaseRows.FIRST_ELEMENT);
         if (left != null) {
             writer.cleanCells(left, after, (int) nowSeconds);
         }
@@ -165,11 +163,8 @@ public final class ViewRows {
             Move move, RowChange write, BaseRow stored, long nowSeconds, ViewWrites out) {
         ViewKeyCell is = keyCell(write.after());
         writer.at(move.place(), out).inParts(is, hasSameValue(keyCell(write.old().entry), is));
-        StaleViewRows.Found left =
-                stale == null || move.staleUpTo().isEmpty()
-                        ? null
-                        : stale.resume(
-                                mapping, move.place(), move.from(), move.staleUpTo().getAsLong());
+        BaseRow left =
+                stale == null || is == null ? null : stale.find(mapping, move.place(), move.from());
         return copy(write, move.place(), stored, left, nowSeconds);
     }
 
@@ -179,11 +174,11 @@ public final class ViewRows {
             RowChange write,
             ViewKey place,
             BaseRow stored,
-            StaleViewRows.@Nullable Found left,
+            @Nullable BaseRow left,
             long nowSeconds) {
         byte[] end =
                 mapping.hasElements()
-                        ? first(stored.nextElement, left == null ? null : left.row().nextElement)
+                        ? first(stored.nextElement, left == null ? null : left.nextElement)
                         : null;
         if (end == null) {
             writer.deleted(write.deletion()).write(write.after(), keyCell(write.after()), true);
@@ -193,20 +188,9 @@ public final class ViewRows {
         writer.elements(before(end, stored), write.deletion());
         if (left != null) {
             writer.cleanElements(
-                    before(end, left.row()),
-                    left.newestTimestamp(),
-                    stored.elements,
-                    write.change().elements,
-                    (int) nowSeconds);
+                    before(end, left), stored.elements, write.change().elements, (int) nowSeconds);
         }
-        return end == null
-                ? null
-                : new Move(
-                        place,
-                        end,
-                        left == null
-                                ? OptionalLong.empty()
-                                : OptionalLong.of(left.newestTimestamp()));
+        return end == null ? null : new Move(place, end);
     }
 
     private static byte @Nullable [] first(byte @Nullable [] one, byte @Nullable [] other) {

@@ -15,7 +15,8 @@
 /// | `ViewKeyCell` | the base cell whose value is part of a view's key |
 /// | `ComputedViewRows`, `SourceItems` | derive the updates of a computed view from DynamoDB JSON items |
 /// | `InheritedSpellings` | gives a write the spelling, such as 10.50 for 10.5, that its base row will show |
-/// | `StaleViewRows` | finds obsolete cells in a view row that becomes live again |
+/// | `ReturningRows`, `FormerValues` | find the values that a write to a view replica would revive, and compare them with the base row |
+/// | `StaleViewRows` | reads such values before the update is computed, on the only node of a cluster |
 /// | `ViewUpdateSize` | estimates the size of the updates without reading |
 ///
 /// # Why updates can be applied in any order
@@ -38,8 +39,7 @@
 ///   replica that sees such a tie writes a [io.helenus.sstable.model.TieMarker] to the rows of both items. Every replica
 ///   that applied the losing item does so when the winner arrives, so the view converges with the base table.
 ///
-/// The one exception deletes cells that a returning row no longer has. It depends on what this replica has seen, so
-/// `StaleViewRows` restricts it to cells that are provably deleted.
+/// The one exception is a tombstone that the base table has purged while the row was under another key; see below.
 ///
 /// A collection may be larger than the heap. `BaseRows` reads its elements in chunks, and a move or a build copies one chunk
 /// at a time. Compaction purges cells that have no live marker in its input, so every mutation with a part of a row has one.
@@ -56,10 +56,19 @@
 /// - Merkle trees and read repair ignore them ([io.helenus.engine.storage.read.DeadViewRows]). Replicas that compact at different times
 ///   are equal, and a repair that revives a row sends its values too.
 ///
-/// `StaleViewRows` sees only local view rows. With more nodes than replicas, the values therefore have to be gone before the base table
-/// can purge a tombstone that is newer than the move: compaction has the base table's `gc_grace_seconds` as a deadline for them
-/// ([io.helenus.engine.storage.Erasure#deadRowSeconds]). A rule in the merge cannot replace that. A compaction may meet the old values
-/// and the new marker without the tombstone between them, and then cannot tell them from values that a repair left in place.
+/// # When a row returns to a former key
+///
+/// Until a compaction, the dead row may still have a value that the base table has deleted since. If the tombstone is purged, the update that
+/// brings the row back does not mention that value. A rule in the merge cannot drop it: a compaction may meet the old values and the new
+/// marker without the tombstone between them, and then cannot tell them from values that a repair left in place.
+///
+/// So a view replica reads its row before it applies a newer marker, whichever way that arrives. If the row has values that the write
+/// neither repeats nor deletes, the write waits. The replica reads the base row from all its replicas, and first deletes the values that
+/// none of them has. Such a tombstone is permanent, and spreads by repair. While a base replica is down, the others therefore count as proof
+/// only for values from before `gc_grace_seconds`, as they do for purging. The same age is required if the stored row is live, which means
+/// that this replica has missed the move.
+///
+/// A coordinator drops the values of a row that is dead in one response before it merges that with the others.
 ///
 /// A view's `WHERE` clause filters on the base table's key, so a row either always or never matches it.
 @NullMarked

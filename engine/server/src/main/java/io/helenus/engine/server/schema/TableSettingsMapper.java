@@ -11,7 +11,6 @@ import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.SchemaNames;
 import io.helenus.engine.schema.TableSchema;
-import io.helenus.engine.schema.ViewSchema;
 import io.helenus.engine.schema.describe.SnapshotText;
 import io.helenus.engine.schema.sstable.FileOptions;
 import io.helenus.engine.schema.sstable.SchemaHeader;
@@ -25,7 +24,6 @@ import io.helenus.sstable.file.SSTableVersion.Feature;
 import io.helenus.sstable.window.WindowLayouts;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /// Converts a table's schema into the settings of its store and of its compactions. Any thread.
@@ -38,9 +36,6 @@ public record TableSettingsMapper(
         BooleanSupplier autoSnapshot,
         Supplier<Duration> autoSnapshotTimeToLive,
         boolean allowsUnsafeExpiration) {
-    /// A shorter bound would keep a large view compacting all the time.
-    private static final long DEAD_ROW_SECONDS_MIN = Duration.ofDays(1).toSeconds();
-
     @SuppressWarnings("ArrayRecordComponent") // nobody compares them
     private record Headers(TableSchema table, byte[] usual) implements TableSettings.Headers {
         @Override
@@ -86,8 +81,7 @@ public record TableSettingsMapper(
         Erasure erasure =
                 new Erasure(
                         FileOptions.purgeWithinSeconds(keyspace, table),
-                        HiddenCells.of(keyspace, table).deciding(),
-                        deadRowSeconds(keyspace, table));
+                        HiddenCells.of(keyspace, table).deciding());
         return new TableSettings(
                 FileOptions.of(table, erasure.isBounded(), storage::nanoTime),
                 new Headers(columns, SchemaHeader.encode(columns)),
@@ -105,29 +99,6 @@ public record TableSettingsMapper(
                 () -> layouts(table),
                 () -> dictionaries(table, erasure),
                 erasure);
-    }
-
-    /// See [Erasure#deadRowSeconds]. A view needs no bound if a returning row overwrites all that it left, as in a computed view.
-    private LongSupplier deadRowSeconds(KeyspaceSchema keyspace, TableSchema table) {
-        ViewSchema view = table.view();
-        TableSchema base = view == null ? null : keyspace.table(view.baseName());
-        if (base == null || ViewSchema.Computed.of(table) != null || table.regulars().isEmpty()) {
-            return () -> 0;
-        }
-        long seconds = Math.max(base.options().gcGraceSeconds(), DEAD_ROW_SECONDS_MIN);
-        String name = keyspace.name();
-        return () -> hasMoreNodesThanReplicas(name) ? seconds : 0;
-    }
-
-    /// If not, each base replica stores the view row too, and deletes its obsolete cells when the row returns.
-    private boolean hasMoreNodesThanReplicas(String name) {
-        ClusterState state = cluster.current();
-        KeyspaceSchema keyspace = state == null ? null : state.schema().keyspace(name);
-        if (state == null || keyspace == null) {
-            return false;
-        }
-        int nodes = state.ring().members().size();
-        return nodes > 1 && nodes > state.placement(keyspace.replication()).natural(0).size();
     }
 
     private TableSettings.Dictionaries dictionaries(TableSchema table, Erasure erasure) {

@@ -93,6 +93,11 @@ public final class NodeCatalog implements Tables, TableCatalog {
     }
 
     @Override
+    public @Nullable TableSchema schemaOf(UUID id) {
+        return schema.get().table(id);
+    }
+
+    @Override
     public List<UUID> idsWith(TableTrait trait) {
         return schema.get().tablesWith(trait).stream().map(TableSchema::id).sorted().toList();
     }

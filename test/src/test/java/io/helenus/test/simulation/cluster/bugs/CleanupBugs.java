@@ -20,5 +20,14 @@ public final class CleanupBugs {
                     "if (mayHaveRows &&",
                     "if (ranges.isEmpty() &&");
 
+    public static final KnownBug FORMER_VALUES =
+            KnownBug.of(
+                    "a row that returns to a view key revives its deleted values",
+                    0,
+                    "view short-grace",
+                    "replication/view/ReturningRows.java",
+                    "if (!values.isEmpty() &&",
+                    "if (values.isEmpty() && !values.isEmpty() &&");
+
     private CleanupBugs() {}
 }

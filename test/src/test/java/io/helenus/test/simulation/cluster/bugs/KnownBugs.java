@@ -20,6 +20,7 @@ public final class KnownBugs {
         all.addAll(SiblingBugs.ALL);
         all.addAll(TopologyBugs.ALL);
         all.add(CleanupBugs.TOMBSTONE_FIRST);
+        all.add(CleanupBugs.FORMER_VALUES);
         all.addAll(FailoverBugs.ALL);
         all.addAll(RepairBugs.ALL);
         all.addAll(BackupBugs.ALL);

@@ -412,7 +412,7 @@ public final class BaseTableWriter implements ViewMaintenance {
             if (!changes.isEmpty() || bytes(follow) > AttachedViews.PART_BYTES_MAX) {
                 return writeInParts(batch, durability, mode, later);
             }
-            Sending sending = place.replicas().add(follow, all);
+            Sending sending = place.replicas().add(follow, all, mode);
             if (!follow.isEmpty() && !ViewUpdateWriter.fits(all, storage)) {
                 return writeInParts(batch, durability, mode, later);
             }
@@ -484,7 +484,7 @@ public final class BaseTableWriter implements ViewMaintenance {
                                 table,
                                 batch,
                                 now,
-                                place.replicas().roles(table),
+                                place.replicas().isOnlyReplica(table),
                                 more -> addSpellings(all, table, followers, more)));
             }
         }

@@ -1,5 +1,6 @@
 package io.helenus.engine.replication.view.update;
 
+import io.helenus.engine.cluster.barrier.WritesInFlight;
 import io.helenus.engine.cluster.messaging.Message;
 import io.helenus.engine.cluster.messaging.RequestFailure;
 import io.helenus.engine.cluster.messaging.ResponseHandler;
@@ -7,16 +8,15 @@ import io.helenus.engine.cluster.placement.ReplicaNode;
 import io.helenus.engine.cluster.placement.ReplicaSet;
 import io.helenus.engine.cluster.placement.ReplicatedTable;
 import io.helenus.engine.cluster.placement.TableCatalog;
-import io.helenus.engine.cluster.placement.TableReplicas;
 import io.helenus.engine.cluster.placement.ViewReplicaPairing;
 import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.replication.batchlog.BatchIds;
 import io.helenus.engine.replication.batchlog.Batchlog;
 import io.helenus.engine.replication.batchlog.BatchlogEntry;
+import io.helenus.engine.replication.replica.WriteOrigin;
 import io.helenus.engine.replication.replica.protocol.WritePayload;
 import io.helenus.engine.replication.request.ReplicaClient;
 import io.helenus.engine.storage.AttachedViews;
-import io.helenus.engine.storage.AttachedViews.ReplicaRole;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.WriteBatch;
@@ -25,6 +25,7 @@ import io.helenus.engine.storage.mutation.MutationReader;
 import io.helenus.engine.storage.mutation.WriteCallback;
 import io.helenus.engine.storage.write.Durability;
 import io.helenus.gossip.Endpoint;
+import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowKeys;
 import java.nio.ByteBuffer;
@@ -33,7 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongFunction;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// Routes view updates to the view replicas that [ViewReplicaPairing] chooses. An update for another node is stored in this
@@ -48,18 +49,21 @@ public final class ViewUpdateSender {
     private final Batchlog batchlog;
     private final TableCatalog tables;
     private final BatchIds ids;
+    private final ReturningRowCheck returning;
 
     public ViewUpdateSender(
             StorageEngine storage,
             ReplicaClient calls,
             Batchlog batchlog,
             TableCatalog tables,
-            BatchIds ids) {
+            BatchIds ids,
+            ReturningRowCheck returning) {
         this.storage = storage;
         this.calls = calls;
         this.batchlog = batchlog;
         this.tables = tables;
         this.ids = ids;
+        this.returning = returning;
     }
 
     /// Null while a table is being created or dropped. Updates then stay local, and the view's build distributes the rows.
@@ -72,17 +76,9 @@ public final class ViewUpdateSender {
         };
     }
 
-    /// This node's role for the partitions of a base table, by token.
-    LongFunction<ReplicaRole> roles(TableStore base) {
+    boolean isOnlyReplica(TableStore base) {
         ReplicatedTable table = placement(base.name().id());
-        if (table == null) {
-            return _ -> ReplicaRole.OTHER;
-        }
-        TableReplicas placement = table.replicas();
-        if (placement.areHereOnly()) {
-            return _ -> ReplicaRole.ONLY;
-        }
-        return token -> placement.of(token).hasSelf() ? ReplicaRole.NATURAL : ReplicaRole.OTHER;
+        return table != null && table.replicas().areHereOnly();
     }
 
     /// Drops the updates built from base rows that this node no longer replicates. Such rows remain until a cleanup and miss
@@ -106,10 +102,12 @@ public final class ViewUpdateSender {
         return false;
     }
 
-    /// Adds the local view updates to a batch, and a batchlog row for the remote ones.
+    /// Adds the local view updates to a batch, and a batchlog row for the remote ones. A local update that has to wait for a
+    /// [ReturningRowCheck] counts as remote.
     ///
     /// @return what has to be sent once the batch is written; null if nothing
-    @Nullable Sending add(List<AttachedViews.Write> writes, WriteBatch batch) {
+    /// @throws io.helenus.sstable.model.RestartException if the mode is `CACHED` and a view row is not in memory
+    @Nullable Sending add(List<AttachedViews.Write> writes, WriteBatch batch, ReadMode mode) {
         long nowMicros = TimeUnit.MILLISECONDS.toMicros(calls.nowMillis());
         long epoch = calls.messageEpoch();
         Sending sending = null;
@@ -134,7 +132,7 @@ public final class ViewUpdateSender {
             boolean isLogged = false;
             for (ReplicaNode node :
                     pairing.targets(write.token(), token, write.timestamp(), nowMicros)) {
-                if (node.isSelf()) {
+                if (node.isSelf() && !returning.isNeeded(here, mutation, mode)) {
                     batch.add(here, mutation);
                     continue;
                 }
@@ -198,7 +196,9 @@ public final class ViewUpdateSender {
             }
             payloads.forEach((node, payload) -> {
                 byte[] bytes = payload.toArray();
-                if (node.isUp()) {
+                if (node.isSelf()) {
+                    writeLocally(bytes);
+                } else if (node.isUp()) {
                     long timeoutNanos = calls.timeouts().write().toNanos();
                     calls.writeAlone(
                             node,
@@ -211,6 +211,21 @@ public final class ViewUpdateSender {
                 }
             });
             payloads.clear();
+        }
+
+        /// Streaming from this node has to wait for the update, as for one from another node.
+        private void writeLocally(byte[] payload) {
+            WritesInFlight.Ticket ticket = calls.admission().writesInFlight().begin();
+            Consumer<Boolean> end =
+                    isApplied -> {
+                        settled(isApplied && !calls.isOutdated(epoch));
+                        ticket.end();
+                    };
+            calls.localWrites()
+                    .admit(
+                            payload,
+                            WriteOrigin.CLIENT,
+                            WriteCallback.of(() -> end.accept(true), _ -> end.accept(false)));
         }
 
         /// Begins as soon as that is written which has the row of the batchlog, and then says so.

@@ -7,6 +7,7 @@ import io.helenus.engine.storage.WriteOutcome;
 import io.helenus.engine.storage.changefeed.ChangeLogWriter;
 import io.helenus.engine.storage.changefeed.ChangeMark;
 import io.helenus.engine.storage.mutation.WriteCallback;
+import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -161,7 +162,7 @@ final class ViewUpdateWriter implements WriteCallback {
 
     private void route(List<AttachedViews.Write> part) {
         WriteBatch local = new WriteBatch();
-        sending = place.replicas().add(part, local);
+        sending = place.replicas().add(part, local, ReadMode.FILL);
         if (local.count() > 0 && fits(local, storage)) {
             records.add(local);
             return;

@@ -5,6 +5,7 @@
 /// |---|---|
 /// | `BaseTableWriter` | locks the base partitions, computes the view updates, and applies both atomically |
 /// | `ViewUpdateSender` | routes updates to the view replicas that [io.helenus.engine.cluster.placement.ViewReplicaPairing] chooses |
+/// | `ReturningRowCheck` | on a view replica, deletes the obsolete values of a row before a write makes it live again |
 /// | `LargeBaseWrite` | a base write whose view updates exceed one commit log record |
 /// | `ViewUpdateWriter` | writes large view updates part by part |
 /// | `ViewUpdateSplitter` | splits one large update, and repeats its markers in each piece |
@@ -20,7 +21,8 @@
 /// key that one of them names and another supersedes still gets its tombstone, because other base replicas may have applied it.
 ///
 /// A view with the base table's partition key has the same replicas, so each of them, pending ones included, has updated its
-/// own copy when it acknowledges a write. A quorum read of such a view misses no row of a quorum write. It can return a row
+/// own copy when it acknowledges a write, unless the update waits for a `ReturningRowCheck`. A quorum read of such a view misses no other
+/// row of a quorum write. It can return a row
 /// under its former key as well: a replica that missed the former value writes no tombstone for it.
 ///
 /// Updates that exceed one record, for example from the deletion of a large partition, are written in parts, and batchlog

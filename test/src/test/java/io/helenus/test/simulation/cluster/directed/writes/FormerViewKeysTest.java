@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.util.json.Json;
 import io.helenus.test.simulation.cluster.SimulatedNode;
+import io.helenus.test.simulation.cluster.bugs.CleanupBugs;
 import io.helenus.test.simulation.cluster.bugs.KnownBug;
 import io.helenus.test.simulation.cluster.directed.Directed;
 import io.helenus.test.simulation.cluster.directed.Script;
@@ -44,7 +45,6 @@ final class FormerViewKeysTest {
     private static final String SET_G = "UPDATE base SET g = ? WHERE k = ?";
     private static final int GROUPS = 3;
     private static final int KEYS = 12;
-    private static final long DAY = 86_400 * SECOND;
 
     /// A base row's key `k` under the view key `g`.
     private record ViewKey(String view, int g, int k) {}
@@ -167,19 +167,19 @@ final class FormerViewKeysTest {
     @Test
     @Tag("ci")
     void readRepairRestoresNoPurgedElementsInEitherOrder(Script script) {
+        script.disableHints();
         script.start(2, BASE, BY_G);
-        for (int k = 0; k < 3; k++) {
+        for (int k = 0; k < 4; k++) {
             script.execute(ALL, "UPDATE base SET g = 1, m[1] = 1 WHERE k = ?", k);
         }
-        script.execute(ALL, SET_G, 2, 1);
-        script.awaitReplay();
-        script.postAll("/v1/flush");
         SimulatedNode node = script.node(0);
-        compact(script, node, files(script, node, "by_g"));
-
+        int moved = 0;
         for (String order : List.of("ASC", "DESC")) {
+            script.writeOnlyTo(node, SET_G, 2, ++moved); // the row stays live on the other replica
+            flushAndCompact(script, node, "by_g");
+
             assertThat(script.execute(ALL, "SELECT k, m FROM by_g WHERE g = 1 ORDER BY k " + order))
-                    .hasSize(2);
+                    .hasSize(4 - moved);
             assertThat(script.table(node, "by_g").isClean())
                     .as("nothing was repaired by a read in %s order", order)
                     .isTrue();
@@ -202,64 +202,107 @@ final class FormerViewKeysTest {
                 "readRepairRestoresNoPurgedElementsInEitherOrder");
     }
 
-    /// The base table has purged the tombstones, and one view replica is paired with a base replica that cannot see its row.
-    @ParameterizedTest
-    @Tag("ci")
-    @ValueSource(strings = {"SizeTiered", "TimeWindow"})
-    void aRowThatReturnsAfterTheGracePeriodHasNoDeletedValues(String strategy, Script script) {
+    /// Moves row 7 away from a view key that has a replica outside the base row's, if there is such a node. Then deletes two of its
+    /// values, and purges their tombstones from the base table only.
+    ///
+    /// @return that view key
+    private static int leaveAndPurge(Script script, int nodes) {
         script.start(
-                4,
-                BASE + " WITH tombstone_gc = {'mode': 'timeout'}",
-                BY_G + " WITH compaction = {'class': '" + strategy + "CompactionStrategy'}");
-        SimulatedNode outsider = script.topology.nonReplica(7);
+                nodes,
+                BASE + " WITH gc_grace_seconds = 2 AND tombstone_gc = {'mode': 'timeout'}",
+                BY_G);
+        script.postAll("/v1/autocompaction/disable");
+        List<SimulatedNode> ofBase = script.topology.replicas(7);
         int g =
                 IntStream.range(0, 100)
-                        .filter(each -> script.topology.replicas(each).contains(outsider))
+                        .filter(each -> !ofBase.containsAll(script.topology.replicas(each)))
                         .findFirst()
-                        .orElseThrow();
+                        .orElse(0);
         script.execute(ALL, "UPDATE base SET g = ?, x = 1, m[1] = 1, m[2] = 2 WHERE k = 7", g);
-        script.postAll("/v1/flush");
-        advanceClocks(script, 2);
         script.execute(ALL, SET_G, -1, 7);
         script.execute(ALL, "DELETE x, m[1] FROM base WHERE k = 7");
-        advanceClocks(script, 7);
-        advanceClocks(script, 13);
-        for (SimulatedNode node : script.nodes()) {
-            Json.Members base =
-                    Json.object().put("keyspace", "ks").putTexts("tables", List.of("base"));
-            script.post(node, "/v1/flush", base);
-            script.post(node, "/v1/compact", base);
-        }
+        script.sleep(4 * SECOND);
+        script.nodes().forEach(node -> flushAndCompact(script, node, "base"));
+        return g;
+    }
 
-        script.execute(ALL, SET_G, g, 7);
-        script.awaitReplay();
-        for (SimulatedNode node : script.topology.replicas(g)) {
+    private static void flushAndCompact(Script script, SimulatedNode node, String table) {
+        Json.Members name = Json.object().put("keyspace", "ks").putTexts("tables", List.of(table));
+        script.post(node, "/v1/flush", name);
+        script.post(node, "/v1/compact", name);
+    }
+
+    private static void assertNoDeletedValues(Script script, int g, List<SimulatedNode> replicas) {
+        for (SimulatedNode node : replicas) {
             assertThat(script.execute(node, ONE, "SELECT x, m[1], m[2] FROM by_g WHERE g = ?", g))
                     .hasToString("[[null, null, 2]]");
         }
     }
 
-    /// Then leaves time for the compactions that have become due.
-    private static void advanceClocks(Script script, int day) {
-        script.nodes().forEach(node -> node.host.setClockError(day * DAY));
-        script.sleep(70 * SECOND);
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3, 4})
+    void aRowThatReturnsAfterTheGracePeriodHasNoDeletedValues(int nodes, Script script) {
+        int g = leaveAndPurge(script, nodes);
+
+        script.execute(ALL, SET_G, g, 7);
+        script.sleep(SECOND);
+
+        assertNoDeletedValues(script, g, script.topology.replicas(g));
+    }
+
+    @Test
+    @Tag("ci")
+    void aLongerGracePeriodDoesNotHideThePurge(Script script) {
+        int g = leaveAndPurge(script, 4);
+        script.postAll("/v1/flush");
+        script.define("ALTER TABLE base WITH gc_grace_seconds = 864000");
+
+        script.execute(ALL, SET_G, g, 7);
+        script.sleep(SECOND);
+
+        assertNoDeletedValues(script, g, script.topology.replicas(g));
+    }
+
+    @Test
+    @Tag("ci")
+    void aRowReturnsWithoutDeletedValuesWhileABaseReplicaIsDown(Script script) {
+        int g = leaveAndPurge(script, 4);
+        List<SimulatedNode> ofView = script.topology.replicas(g);
+        script.stop(script.topology.nonReplica(g));
+
+        script.execute(QUORUM, SET_G, g, 7);
+        script.sleep(SECOND);
+        script.execute(ofView.getFirst(), ALL, "SELECT * FROM by_g WHERE g = ?", g);
+
+        assertNoDeletedValues(script, g, ofView);
+    }
+
+    /// One replica has compacted its dead row and has the update. The others still have the values, and get the marker by read repair.
+    @ParameterizedTest
+    @Tag("ci")
+    @ValueSource(strings = {"ASC", "DESC"})
+    void aMergedReadRevivesNoDeletedValues(String order, Script script) {
+        script.disableHints();
+        int g = leaveAndPurge(script, 3);
+        SimulatedNode ahead = script.node(0);
+        flushAndCompact(script, ahead, "by_g");
+        script.writeOnlyTo(ahead, SET_G, g, 7);
+
+        assertThat(script.execute(ALL, "SELECT x, m FROM by_g WHERE g = ? ORDER BY k " + order, g))
+                .isEqualTo(script.execute(ahead, ONE, "SELECT x, m FROM base WHERE k = 7"));
+
+        assertNoDeletedValues(script, g, script.nodes());
     }
 
     @Test
     @Tag("extended")
-    void withoutADeadlineDeletedValuesReappear() throws IOException {
+    void withoutTheCheckDeletedValuesReappear() throws IOException {
         Directed.assertExposes(
-                KnownBug.of(
-                        "dead view rows have no deadline",
-                        0,
-                        "",
-                        "storage/Erasure.java",
-                        "deadRowSeconds.getAsLong()",
-                        "0"),
+                CleanupBugs.FORMER_VALUES,
                 "[[1, 1, 2]]",
                 getClass(),
                 "aRowThatReturnsAfterTheGracePeriodHasNoDeletedValues",
-                "SizeTiered");
+                4);
     }
 
     @ParameterizedTest
