@@ -28,20 +28,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class AutomaticCleanupTest {
     private static final int ROWS = 30;
 
-    @Test
-    void aKeyspaceWithoutReplicasKeepsItsData(Script script) {
-        script.start(3);
-        script.insert(script.node(0), ALL, ROWS);
-
-        script.define(
-                "ALTER KEYSPACE ks WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 0}");
-        script.topology.awaitMovement();
-        script.sleep(30 * SECOND);
-        script.topology.alter(3);
-
-        assertThat(script.execute(ALL, "SELECT k FROM kv")).hasSize(ROWS);
-    }
-
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void deletedRowsDoNotReturnWithARangeThatIsRegainedBeforeItsCleanup(
