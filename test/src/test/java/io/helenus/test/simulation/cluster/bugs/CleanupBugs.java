@@ -5,8 +5,8 @@ public final class CleanupBugs {
     public static final KnownBug TOMBSTONE_FIRST =
             KnownBug.of(
                     "cleanup drops a tombstone before the rows that it covers",
-                    0,
-                    "batches bootstrap steps",
+                    8_300_001_447L,
+                    "growth fixed-factor",
                     "compaction/CleanupOrder.java",
                     "return !file.isOpen() || file.reader().metadata().minDropTime() != Long.MAX_VALUE;",
                     "return false;");
@@ -23,8 +23,8 @@ public final class CleanupBugs {
     public static final KnownBug FORMER_VALUES =
             KnownBug.of(
                     "a row that returns to a view key revives its deleted values",
-                    0,
-                    "view short-grace",
+                    8_300_025_068L,
+                    "growth view-key-returns",
                     "replication/view/ReturningRows.java",
                     "if (!values.isEmpty() &&",
                     "if (values.isEmpty() && !values.isEmpty() &&");

@@ -21,6 +21,7 @@ public final class KnownBugs {
         all.addAll(TopologyBugs.ALL);
         all.add(CleanupBugs.TOMBSTONE_FIRST);
         all.add(CleanupBugs.FORMER_VALUES);
+        all.addAll(CopyBugs.ALL);
         all.addAll(FailoverBugs.ALL);
         all.addAll(RepairBugs.ALL);
         all.addAll(BackupBugs.ALL);

@@ -46,6 +46,7 @@ public final class GrowthParts {
                 new Interruptions(scenario, workload, resizing),
                 new ReturningViewKeys(scenario, resizing),
                 new RolledBackSource(scenario, workload, resizing),
+                new SlowPlainWrites(scenario, resizing),
                 resizing,
                 workload,
                 new Leftovers(scenario),

@@ -33,7 +33,7 @@ abstract sealed class KeyedTable permits CqlTable, ItemTable {
     private long givenUpUntil = -1;
 
     /// Until the final repair, quorums may miss what was written before this time.
-    private long unstreamedUntil = -1;
+    private long excusedUntil = -1;
 
     /// Whether a data centre may have had fewer nodes than replicas.
     private boolean hasLackedNodes;
@@ -64,8 +64,8 @@ abstract sealed class KeyedTable permits CqlTable, ItemTable {
         givenUpUntil = time;
     }
 
-    void skipStreamingUntil(long time) {
-        unstreamedUntil = time;
+    void excuseQuorumsUntil(long time) {
+        excusedUntil = time;
     }
 
     void mayLackNodes() {
@@ -86,7 +86,10 @@ abstract sealed class KeyedTable permits CqlTable, ItemTable {
     }
 
     void read(Chance chance) {
-        int key = chance.nextInt(insertions.size());
+        read(chance.nextInt(insertions.size()), chance);
+    }
+
+    void read(int key, Chance chance) {
         Query query = lookup(key);
         Response response = send(query, chance);
         if (response.isOk()) {
@@ -146,7 +149,7 @@ abstract sealed class KeyedTable permits CqlTable, ItemTable {
             return false;
         }
         return write.level == QUORUM
-                ? read.level == ALL || write.begin() > unstreamedUntil
+                ? read.level == ALL || write.begin() > excusedUntil
                 : read.level == ALL && scenario.losses.nodesSince(write.begin()) == 0;
     }
 

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// model then excuses only the tables that the refusal has named.
 final class NodeLoss implements Part {
     private static final String REFUSAL = "the last available replica";
+    private static final String ACCEPTANCE = "replace_accept_data_loss";
 
     private enum Remedy {
         REMOVENODE,
@@ -94,7 +95,7 @@ final class NodeLoss implements Part {
     private void takeOut(Step step, SimulatedNode dead, UUID hostId) {
         boolean skipsStreaming = remedy == Remedy.ASSASSINATE || remedy == Remedy.FORCED_REMOVAL;
         if (skipsStreaming) {
-            workload.tables.forEach(table -> table.skipStreamingUntil(Long.MAX_VALUE));
+            workload.tables.forEach(table -> table.excuseQuorumsUntil(Long.MAX_VALUE));
         }
         scenario.await(
                 "dead node stays in the ring",
@@ -106,7 +107,7 @@ final class NodeLoss implements Part {
         long now = scenario.world.now();
         givenUp.forEach(table -> table.giveUpRowsUntil(now));
         if (skipsStreaming) {
-            workload.tables.forEach(table -> table.skipStreamingUntil(now));
+            workload.tables.forEach(table -> table.excuseQuorumsUntil(now));
         }
     }
 
@@ -117,7 +118,7 @@ final class NodeLoss implements Part {
     private Object attempt(Step step, SimulatedNode dead, UUID hostId) {
         ClusterState state = cluster.state();
         if (state.members().contains(hostId) && state.members().size() <= 2) {
-            return post(step, "/v1/metadata/recover?lost=" + hostId, Json.object());
+            return giveUp(step, "/v1/metadata/recover?lost=" + hostId);
         }
         if (remedy == Remedy.REPLACEMENT && state.node(hostId).state() == NodeState.NORMAL) {
             return replace(step, dead);
@@ -153,12 +154,13 @@ final class NodeLoss implements Part {
     private Object replace(Step step, SimulatedNode dead) {
         SimulatedNode node = cluster.addReplacement(dead, step.chance.nextBoolean());
         step.log("%s starts at %s to replace %s".formatted(node, node.address(), dead));
+        node.settings.remove(ACCEPTANCE);
         node.start();
         scenario.await(
                 "node does not join",
                 () -> {
                     if (acceptLoss(node.lastExit())) {
-                        node.settings.put("replace_accept_data_loss", "true");
+                        node.settings.put(ACCEPTANCE, "true");
                     }
                     return node.hasJoined() || node.isRetired()
                             ? null

@@ -66,6 +66,8 @@ final class RolledBackSource implements Part {
         Disk.Image image = rolledBack.disk.image();
         writeWithout(nodes.subList(2, NODES), table, down);
 
+        // A rolled-back replica counts towards a read quorum while another one is down.
+        workload.tables.forEach(each -> each.excuseQuorumsUntil(Long.MAX_VALUE));
         down.hold();
         down.kill();
         rolledBack.hold();
@@ -79,7 +81,6 @@ final class RolledBackSource implements Part {
         scenario.cql.define(
                 "ALTER TABLE %s WITH replication = %s"
                         .formatted(TABLE, GrowthWorkload.replication(NODES, 0)));
-        workload.tables.add(table);
         scenario.world.sleep(step.chance.nextLong(20 * SECOND, 40 * SECOND));
         down.release();
         resizing.awaitSettled();
@@ -91,6 +92,19 @@ final class RolledBackSource implements Part {
                     return status.contains("catching up after a rollback") ? status : null;
                 });
         stale.end();
+        workload.tables.forEach(each -> each.excuseQuorumsUntil(-1));
+        readWithout(List.of(down, rolledBack), table, step);
+        workload.tables.add(table);
+    }
+
+    /// The other three nodes are a quorum now.
+    private void readWithout(List<SimulatedNode> absent, KeyedTable table, Step step) {
+        absent.forEach(SimulatedNode::kill);
+        for (int key = 0; key < ROWS; key++) {
+            table.read(key, step.chance);
+        }
+        absent.forEach(SimulatedNode::start);
+        resizing.awaitSettled();
     }
 
     /// The writes that need one of those nodes for their quorum fail.
@@ -109,6 +123,7 @@ final class RolledBackSource implements Part {
             table.insertVia(coordinator, ConsistencyLevel.QUORUM);
         }
         scenario.world.sleep(5 * SECOND); // until the peers have seen the later state
+        scenario.admin.call(coordinator, "DELETE", "/v1/hints", ""); // which would hide the gap
         scenario.world.network.filters.remove(filter);
         lossy.end();
     }

@@ -9,7 +9,7 @@
 /// | `Resizing` | adds and decommissions nodes |
 /// | `Interruptions` | aborts, `ALTER` and crashes at a metadata entry |
 /// | `NodeLoss` | destroys a node, and removes or replaces it; accepts a loss of data only after a refusal |
-/// | `ReturningViewKeys`, `RolledBackSource` | procedures that need the grown cluster, each with a table of its own |
+/// | `ReturningViewKeys`, `RolledBackSource`, `SlowPlainWrites` | procedures that need the grown cluster, each with a table of its own |
 @NullMarked
 package io.helenus.test.simulation.cluster.growth;
 
