@@ -733,7 +733,7 @@
 # metrics_history_interval: 1m
 
 # New nodes bootstrap as one group once no further one has started for this long. They wait at least 4 s, and
-# one second for each GiB of the fullest node up to 2 minutes.
+# one second for each GiB of the fullest node up to 2 minutes. A single new node waits only 1 s if no node has 64 MiB.
 # bootstrap_group_window: 0s
 
 # How long a member of a bootstrap group may be down before the others continue without it.

@@ -444,6 +444,19 @@ final class NodeInternode implements Internode, AutoCloseable {
             TopologyChangeDriver.sleep(timer, options.gossip().intervalNanos());
         }
 
+        /// The second exchange finds the other nodes that have begun to wait.
+        @Override
+        public void awaitRoundWithAll() throws IOException {
+            GossipService gossip = service();
+            gossip.publish();
+            for (int half = 0; half < 2; half++) {
+                for (ClusterNode node : agreed.service().state().nodes().values()) {
+                    gossip.exchangeWith(node.endpoint());
+                }
+                TopologyChangeDriver.sleep(timer, options.gossip().intervalNanos() / 2);
+            }
+        }
+
         @Override
         public boolean isUp(ClusterNode node) {
             return peers.isUp(node.endpoint());

@@ -107,6 +107,8 @@ public enum Verb {
     PEER_VIEW(201, false, Duration.ofSeconds(10)),
     /// Bytes and requests by token; see [io.helenus.engine.maintenance.balance].
     RING_LOAD(202, false, Duration.ofMinutes(1)),
+    /// The bytes that a node would stream; see [io.helenus.engine.maintenance.topology.SourceSizes].
+    DATA_SIZE(177, false, Duration.ofSeconds(10)),
     /// Witness the state of a data directory; see [io.helenus.engine.cluster.lineage].
     LINEAGE(203, true, Duration.ofSeconds(5)),
     /// Execute a serial statement; see [io.helenus.engine.replication.forward].

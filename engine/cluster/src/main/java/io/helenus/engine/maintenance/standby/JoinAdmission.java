@@ -29,6 +29,9 @@ public final class JoinAdmission implements JoinPreparation.Policy {
     /// The more data a node has, the more it costs to miss a group: a second of waiting for each GiB.
     private static final long BYTES_PER_WINDOW_SECOND = 1L << 30;
 
+    /// Less data than this streams again in less time than a node would wait for a group.
+    private static final long SMALL_BYTES = 64 << 20;
+
     private static final long SIZED_WINDOW_SECONDS_MAX = 120;
 
     /// @param initialTokens a node that has any joins alone
@@ -75,9 +78,14 @@ public final class JoinAdmission implements JoinPreparation.Policy {
         }
         Set<UUID> seen = new TreeSet<>();
         int quietRounds = 0;
-        while (quietRounds < (mayGroup ? windowRounds() : JoinPreparation.HEARD_ROUNDS)
+        while (quietRounds
+                        < (mayGroup ? windowRounds(!seen.isEmpty()) : JoinPreparation.HEARD_ROUNDS)
                 && cluster.state().node(self.hostId()) == null) {
-            gossip.awaitRound();
+            if (quietRounds == 0 && seen.isEmpty()) {
+                gossip.awaitRoundWithAll();
+            } else {
+                gossip.awaitRound();
+            }
             quietRounds++;
             for (Joining other : standby.joiners(cluster.state())) {
                 if (mayGroup && seen.add(other.hostId())) {
@@ -94,7 +102,8 @@ public final class JoinAdmission implements JoinPreparation.Policy {
         return state.hasUserTables() && options.initialTokens.isEmpty();
     }
 
-    private long windowRounds() {
+    /// @param hasOthers whether other nodes wait too, which all members have to hear of
+    private long windowRounds(boolean hasOthers) {
         long bytes = 0;
         for (ClusterNode node : cluster.state().nodes().values()) {
             DiskUsage disk = disks.of(node.endpoint());
@@ -104,7 +113,7 @@ public final class JoinAdmission implements JoinPreparation.Policy {
                 TimeUnit.SECONDS.toNanos(
                         Math.min(SIZED_WINDOW_SECONDS_MAX, bytes / BYTES_PER_WINDOW_SECOND));
         return Math.max(
-                JoinPreparation.HEARD_ROUNDS,
+                hasOthers || bytes >= SMALL_BYTES ? JoinPreparation.HEARD_ROUNDS : 1,
                 Math.max(sized, options.groupWindow.toNanos()) / options.gossipIntervalNanos);
     }
 

@@ -136,8 +136,10 @@ final class HandoverDriver {
         return false;
     }
 
-    private double seconds(HandoverPlan plan) {
-        return measuredSeconds > 0 ? measuredSeconds : policy.estimatedSeconds(plan);
+    private double seconds(ClusterState state, HandoverPlan plan) throws IOException {
+        return measuredSeconds > 0
+                ? measuredSeconds
+                : policy.estimatedSeconds(plan, await(policy.sizes().apply(state)));
     }
 
     private void open(ClusterState state, ClusterNode subject, HandoverPlan plan)
@@ -150,7 +152,8 @@ final class HandoverDriver {
                 StepSelection.next(
                         plan,
                         handover.remaining(),
-                        policy.stepShare(seconds(plan), handover.remaining().equals(RangeSet.ALL)),
+                        policy.stepShare(
+                                seconds(state, plan), handover.remaining().equals(RangeSet.ALL)),
                         loads(state, plan));
         ClusterState opened =
                 propose(

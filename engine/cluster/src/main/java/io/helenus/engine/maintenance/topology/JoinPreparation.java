@@ -46,6 +46,9 @@ public final class JoinPreparation {
         /// Blocks for one gossip interval.
         void awaitRound() throws IOException;
 
+        /// Like [#awaitRound], but exchanges state with every live member meanwhile, so that they all know of this node.
+        void awaitRoundWithAll() throws IOException;
+
         boolean isUp(ClusterNode node);
 
         /// Whether the seed reported a node as up in the shadow round.
@@ -59,7 +62,7 @@ public final class JoinPreparation {
         /// @return null for an ordinary bootstrap
         @Nullable UUID awaitVacancy(ClusterPlans.Joining self) throws IOException;
 
-        /// Blocks while further nodes arrive that can join with this one, and for at least [#HEARD_ROUNDS].
+        /// Blocks while further nodes arrive that can join with this one, and until all members know of it.
         void awaitGroup(ClusterPlans.Joining self, Gossip gossip) throws IOException;
 
         /// This node with its tokens, and the others of its group. Any thread.

@@ -101,9 +101,9 @@ public final class Membership {
         policy = steps;
     }
 
-    /// Makes an operation that a planner starts take several steps, if it is large enough.
-    ClusterPlanner withSteps(ClusterPlanner start) {
-        return policy.withSteps(start);
+    /// Proposes a change. An operation that it starts takes several steps, if it is large enough.
+    CompletionStage<Outcome> proposeWithSteps(ClusterPlanner start) {
+        return policy.propose(cluster, start);
     }
 
     public void checksSpaceWith(SpaceCheck check) {
@@ -407,7 +407,7 @@ public final class Membership {
 
         @Override
         public CompletionStage<Outcome> propose(ClusterMetadata log, ClusterPlanner planner) {
-            return log.propose(withSteps(planner));
+            return policy.propose(log, planner);
         }
     }
 }

@@ -151,7 +151,8 @@ public final class TopologyOperator {
 
     private CompletionStage<Outcome> runGroup(
             ClusterPlanner start, Predicate<ClusterState> hasSucceeded) {
-        return cluster.propose(membership.withSteps(start))
+        return membership
+                .proposeWithSteps(start)
                 .thenCompose(outcome ->
                         switch (outcome) {
                             case Outcome.Committed(_, ClusterState begun) ->

@@ -16,6 +16,7 @@
 /// | `TopologyChangeDriver` | runs the steps of a [io.helenus.engine.cluster.StagedChange]: proposes, waits, streams |
 /// | `HandoverDriver` | opens, streams, switches and ends the steps of a ring change |
 /// | `HandoverPlan`, `StepPolicy`, `StepSelection` | the ranges that move; how large a step is; which ranges it takes |
+/// | `SourceSizes` | asks the sources for the size of their data; serves `DATA_SIZE` |
 /// | `RangeMovements` | starts streaming on each node that gains ranges and polls it; serves `FETCH_ROWS` |
 /// | `StreamPlan` | which nodes gain which token ranges |
 /// | `RangeStreamer` | streams the ranges that this node gains in one change |
@@ -67,7 +68,7 @@
 /// The next step opens when the current one has ended. The switch and the end of the last step are the entries that change the node's state. A crash repeats at most the
 /// step in progress. A paused operation keeps its step and stops streaming; it repeats that step when it is resumed.
 ///
-/// The duration is estimated at the configured rate, or 500 MiB/s, and then measured. A step takes ranges from the source with the
+/// The duration is estimated from the sizes that the sources report, at the configured rate, or 500 MiB/s, and then measured. A step takes ranges from the source with the
 /// highest disk usage and traffic first, and gives each receiver the same part of its work.
 /// A leaving node's ranges go straight to their final replicas. An operation that lowers the number of replicas, or raises that of an automatic factor, takes one step,
 /// because quorums are counted for a keyspace and not for a range.

@@ -118,13 +118,17 @@ final class HandoverWorld implements ClusterMetadata {
 
     StepPolicy policy() {
         return new StepPolicy(
-                steps, disks::get, () -> 0, _ -> CompletableFuture.completedStage(requests));
+                steps,
+                disks::get,
+                _ -> CompletableFuture.completedStage(Map.of()),
+                () -> 0,
+                _ -> CompletableFuture.completedStage(requests));
     }
 
     /// @return whether the entry was accepted
     boolean submit(ClusterPlanner planner) {
         try {
-            ClusterTransformation change = policy().withSteps(planner).plan(state);
+            ClusterTransformation change = policy().withSteps(planner, Map.of()).plan(state);
             if (change != null) {
                 append(change);
             }
@@ -243,7 +247,7 @@ final class HandoverWorld implements ClusterMetadata {
                 case StagedChange.Wait _ -> {}
                 case StagedChange.Settle _ -> driver.change.settled(now);
                 case StagedChange.Change _ ->
-                        append(policy().withSteps(driver.change.planner()).plan(now));
+                        append(policy().withSteps(driver.change.planner(), Map.of()).plan(now));
                 case StagedChange.MoveRows _ -> {
                     if (driver.handovers.advance(now, now.nextToMove())) {
                         driver.change.moved(now);

@@ -12,6 +12,7 @@ import io.helenus.engine.maintenance.topology.BalancingWatch;
 import io.helenus.engine.maintenance.topology.GroupDriver;
 import io.helenus.engine.maintenance.topology.JoinPreparation;
 import io.helenus.engine.maintenance.topology.Membership;
+import io.helenus.engine.maintenance.topology.SourceSizes;
 import io.helenus.engine.maintenance.topology.StepPolicy;
 import io.helenus.engine.node.options.ClusterOptions;
 import io.helenus.engine.node.service.NodeContext;
@@ -124,10 +125,16 @@ public final class NodeAutomation implements NodeService {
                         partitions,
                         settings.get(AutomationSettings.BALANCE),
                         settings.get(AutomationSettings.BALANCE_INTERVAL));
+        SourceSizes sizes =
+                new SourceSizes(
+                        node.peers(),
+                        node.storage(),
+                        node.executors().virtualThreadPerTask("helenus-data-size"));
         membership.takesStepsBy(
                 new StepPolicy(
                         settings.get(AutomationSettings.HANDOVER_STEPS),
                         node.disks()::of,
+                        sizes::measure,
                         () -> node.liveSettings().current().get(Setting.STREAM_THROUGHPUT_OUTBOUND),
                         balancer.survey()::requestsByNode));
         return balancer;

@@ -6,6 +6,7 @@ import static io.helenus.engine.coordinator.ConsistencyLevel.QUORUM;
 import static io.helenus.test.simulation.machine.World.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.helenus.engine.cluster.messaging.Verb;
 import io.helenus.engine.util.json.Json;
 import io.helenus.gossip.ring.Ring;
 import io.helenus.test.simulation.cluster.SimulatedNode;
@@ -41,6 +42,7 @@ final class UnattendedOperationsTest {
 
     @Test
     void aGroupDropsItsDeadJoinerAndLeavesInOneCommand(Script script) {
+        script.settings.put("bootstrap_group_window", "4s");
         script.settings.put("bootstrap_group_timeout", "5s");
         script.start(3);
         script.insert(script.node(0), ALL, ROWS);
@@ -48,9 +50,13 @@ final class UnattendedOperationsTest {
             script.topology.beginBootstrap();
             script.sleep(SECOND);
         }
-        script.await(
-                "the group is registered", 30, () -> script.cluster.state().group().size() == 3);
-        script.cluster.forget(script.node(5));
+        try (var _ = script.faults.drop(Verb.STREAM_PREPARE)) {
+            script.await(
+                    "the group is registered",
+                    30,
+                    () -> script.cluster.state().group().size() == 3);
+            script.cluster.forget(script.node(5));
+        }
         script.topology.awaitMovement();
         assertThat(script.cluster.state().nodes()).hasSize(5);
         assertOnAllReplicas(script);

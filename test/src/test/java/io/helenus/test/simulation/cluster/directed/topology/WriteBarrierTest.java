@@ -107,7 +107,7 @@ final class WriteBarrierTest {
 
         SimulatedNode joiner = script.topology.beginBootstrap();
 
-        script.await("the bootstrap", 10, joiner::isServing);
+        script.await("the bootstrap", 3, joiner::isServing);
     }
 
     @Test
