@@ -5,6 +5,7 @@ import static io.helenus.engine.coordinator.ConsistencyLevel.ONE;
 import static io.helenus.test.simulation.machine.World.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.helenus.engine.cluster.messaging.Verb;
 import io.helenus.test.simulation.cluster.SimulatedNode;
 import io.helenus.test.simulation.cluster.directed.Directed;
 import io.helenus.test.simulation.cluster.directed.Script;
@@ -61,14 +62,22 @@ final class LostVolumeTest {
         assertReplaced(script, lost, successor);
     }
 
+    /// @return the successor, which is lost too while it streams
+    private static SimulatedNode loseDuringReplacement(Script script, SimulatedNode lost) {
+        try (var _ = script.faults.drop(Verb.STREAM_PREPARE)) {
+            SimulatedNode first = startEmpty(script, lost, "db-2", false);
+            script.await(
+                    "the replacement begins", 60, () -> script.cluster.state().nodes().size() == 4);
+            script.cluster.forget(first);
+            return first;
+        }
+    }
+
     @Test
     void aSecondLossAbortsTheUnfinishedReplacement(Script script) {
         SimulatedNode lost = start(script, 3);
         script.cluster.forget(lost);
-        SimulatedNode first = startEmpty(script, lost, "db-2", false);
-        script.await(
-                "the replacement begins", 60, () -> script.cluster.state().nodes().size() == 4);
-        script.cluster.forget(first);
+        loseDuringReplacement(script, lost);
         assertReplaced(script, lost, startEmpty(script, lost, "db-2", false));
     }
 
@@ -88,11 +97,8 @@ final class LostVolumeTest {
     void anotherNameAtTheSameAddressAbortsNoReplacement(Script script) {
         SimulatedNode lost = start(script, 3);
         script.cluster.forget(lost);
-        SimulatedNode first = startEmpty(script, lost, "db-2", false);
-        script.await(
-                "the replacement begins", 60, () -> script.cluster.state().nodes().size() == 4);
+        SimulatedNode first = loseDuringReplacement(script, lost);
         var members = script.cluster.state().nodes().keySet();
-        script.cluster.forget(first);
         script.sleep(30 * SECOND);
         SimulatedNode other = startEmpty(script, first, "db-3", true);
         script.await("the new node exits", 60, () -> other.lastExit().contains("If it has moved"));
