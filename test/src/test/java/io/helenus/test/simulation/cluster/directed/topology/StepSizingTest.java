@@ -1,6 +1,7 @@
 package io.helenus.test.simulation.cluster.directed.topology;
 
 import static io.helenus.engine.coordinator.ConsistencyLevel.ALL;
+import static io.helenus.test.simulation.machine.World.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.helenus.engine.cluster.ClusterState;
@@ -24,9 +25,11 @@ final class StepSizingTest {
 
     @Test
     void aSlowJoinOfRecentRowsServesReadsEarly(Script script) {
-        script.cluster.memtableBytes = 64 << 20;
         script.settings.put("stream_throughput_outbound", "16KiB/s");
         script.start(3, "CREATE TABLE blobs (k int PRIMARY KEY, v blob)");
+        script.insert(script.node(0), ALL, 1); // the first SSTable renews the gossip
+        script.postAll("/v1/flush");
+        script.sleep(5 * SECOND);
         Random random = new Random(1);
         for (int k = 0; k < ROWS; k++) {
             byte[] value = new byte[ROW_BYTES];
