@@ -5,7 +5,7 @@ public final class CleanupBugs {
     public static final KnownBug TOMBSTONE_FIRST =
             KnownBug.of(
                     "cleanup drops a tombstone before the rows that it covers",
-                    8_300_001_447L,
+                    8_300_001_474L,
                     "growth fixed-factor",
                     "compaction/CleanupOrder.java",
                     "return !file.isOpen() || file.reader().metadata().minDropTime() != Long.MAX_VALUE;",
