@@ -253,6 +253,9 @@ step_scaling() { test/cluster/scaling.py; }
 extended_step handover 900 'joins, a decommission and replacements in steps, under four drivers'
 step_handover() { test/cluster/handover.py; }
 
+extended_step growth 1200 'one node grows to five and shrinks back, and each node is erased at each size'
+step_growth() { test/dynamodb/growth.py; }
+
 extended_step compression 600 'dictionary compression through bootstrap, cold storage and restore'
 step_compression() { short_lived test/cluster/compression.sh 127.0.48.1; }
 
