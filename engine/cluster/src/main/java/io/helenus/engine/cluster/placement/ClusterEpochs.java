@@ -1,16 +1,10 @@
 package io.helenus.engine.cluster.placement;
 
-import io.helenus.engine.cluster.FeatureLevel;
 import java.util.UUID;
 
 /// The epoch of the cluster metadata (schema and membership) that this node has reached. Any thread.
 public interface ClusterEpochs {
     long epoch();
-
-    /// The cluster's [FeatureLevel], as far as this node knows it.
-    default int featureLevel() {
-        return FeatureLevel.OLDEST_SERVED;
-    }
 
     /// Up to which another node must have followed as well if its requests are to be served: those of one that is
     /// behind may go to nodes that have had the rows once.

@@ -148,13 +148,17 @@ final class HandoverDriver {
         if (handover.remaining().isEmpty() || handover.hasNextStep()) {
             return; // another driver was faster
         }
+        // An operation that takes a single step opens it again after it was paused and overtaken.
         RangeSet ranges =
-                StepSelection.next(
-                        plan,
-                        handover.remaining(),
-                        policy.stepShare(
-                                seconds(state, plan), handover.remaining().equals(RangeSet.ALL)),
-                        loads(state, plan));
+                plan.needsSingleStep()
+                        ? handover.remaining()
+                        : StepSelection.next(
+                                plan,
+                                handover.remaining(),
+                                policy.stepShare(
+                                        seconds(state, plan),
+                                        handover.remaining().equals(RangeSet.ALL)),
+                                loads(state, plan));
         ClusterState opened =
                 propose(
                         new OpenStep(subject.hostId(), ranges),

@@ -30,6 +30,7 @@
 /// | 1.3 | 9 | dictionary compression of old data, and the options `recompress_old_data` and `purge_within_seconds` |
 /// | | | `ALTER SYSTEM`, failover, global tables, the expiry of passwords and access keys, `max_timeout` |
 /// | 2.0 | 10 | `auto_replication_factor`, shared backup settings, the refusal of reads from unbuilt views, and the time of the last purge in manifests |
+/// | 2.1 | 11 | joins that add a replica, and the refusal of a replication without replicas |
 @NullMarked
 package io.helenus.engine.node.upgrade;
 
