@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// | rises | a joiner registers, and each node of its data centre is a replica | the entry that registers it |
 /// | falls | that joiner is dropped before it serves reads | the entry that drops it |
 /// | falls | it exceeds the number of nodes, after a decommission or removal | a replication change, which synchronises the remaining replicas |
-/// | rises | it is below the target and the number of nodes, as after an `ALTER`. All nodes must be able to receive data, and automation must not be paused | a replication change |
+/// | rises | it is below the target and the number of nodes, as after a failback or a join at feature level 10. All nodes must be able to receive data, and automation must not be paused | a replication change |
 ///
 /// The first two change no natural replica, so they need no [Relocation]. The bootstrap streams the data, and the old replicas lose no
 /// range. [io.helenus.engine.cluster.placement] counts the quorums meanwhile.

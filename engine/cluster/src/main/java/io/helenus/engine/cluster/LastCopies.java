@@ -82,7 +82,7 @@ public record LastCopies(List<ClusterNode> nodes, List<ReplicationGroup> groups)
     public String refusal(String acceptance) {
         boolean isOne = nodes.size() == 1;
         return ("%s the last available replica of some rows of %s. To keep these rows, start %s again; a data directory also works on another host."
-                        + " To give them up, %s. 'helenus backup restore --merge' then brings back those that a backup has")
+                        + " To give up their writes and deletions, %s. 'helenus backup restore --merge' then brings back the rows that a backup has")
                 .formatted(
                         isOne
                                 ? "Node %s has".formatted(nodes.getFirst())

@@ -112,8 +112,21 @@ public record DdlContext(
                 : suitable;
     }
 
-    ReplicationParams limitedToNodes(ReplicationParams params) {
+    private ReplicationParams limitedToNodes(ReplicationParams params) {
         return params.resized((datacenter, factor) -> Math.min(factor, nodesIn(datacenter)));
+    }
+
+    /// Gives an automatic replication all replicas that it wants at once. A smaller factor would let nodes delete copies first.
+    ReplicationParams raisedToNodes(ReplicationParams params) {
+        return params.resized((datacenter, factor) ->
+                factor == 0
+                        ? 0
+                        : Math.max(factor, Math.min(params.autoFactor(), nodesIn(datacenter))));
+    }
+
+    /// The factors of a new keyspace or table. Automatic ones may be the output of DESCRIBE in a cluster of another size.
+    ReplicationParams fittedToNodes(ReplicationParams params) {
+        return params.isAutomatic() ? raisedToNodes(limitedToNodes(params)) : params;
     }
 
     /// @param subject as in `keyspace shop`

@@ -82,9 +82,7 @@ record KeyspaceDdl(Schema schema, DdlContext context, Consumer<String> warnings)
         if (options.size() == 1) { // only the class
             params = context.withDefaultFactors(params);
         }
-        params = withAutoFactor(params, properties);
-        // The output of DESCRIBE may come from a larger cluster.
-        return params.isAutomatic() ? context.limitedToNodes(params) : params;
+        return context.fittedToNodes(withAutoFactor(params, properties));
     }
 
     private static ReplicationParams withAutoFactor(
@@ -125,6 +123,9 @@ record KeyspaceDdl(Schema schema, DdlContext context, Consumer<String> warnings)
                         .withSloppyQuorum(
                                 properties.bool(
                                         SLOPPY_QUORUM, keyspace.replication().hasSloppyQuorum()));
+        if (replication != null || properties.has(AUTO_FACTOR)) {
+            params = context.raisedToNodes(params);
+        }
         context.warnIfTooMany("keyspace " + name, params, warnings);
         return new SchemaTransformation.AlterKeyspace(
                 name, params, properties.bool(DURABLE_WRITES, keyspace.durableWrites()));

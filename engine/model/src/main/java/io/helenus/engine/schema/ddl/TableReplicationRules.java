@@ -48,10 +48,11 @@ final class TableReplicationRules {
                                                 .collect(Collectors.joining(", "))));
             }
         }
-        // The output of DESCRIBE may come from a larger cluster.
-        return before == null && wanted.isAutomatic()
-                ? options.withReplication(context.limitedToNodes(wanted))
-                : options;
+        if (!wanted.isAutomatic() || wanted.equals(present)) {
+            return options;
+        }
+        return options.withReplication(
+                before == null ? context.fittedToNodes(wanted) : context.raisedToNodes(wanted));
     }
 
     /// Warns of the factors that exceed the nodes, and of the data centres that a table leaves.

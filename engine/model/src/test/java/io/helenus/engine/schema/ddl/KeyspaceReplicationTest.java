@@ -83,6 +83,17 @@ final class KeyspaceReplicationTest {
         assertThat(replication().autoFactor()).isEqualTo(autoFactor);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"CREATE KEYSPACE other WITH ", ALTER})
+    void anAutomaticFactorIsNeverBelowItsTarget(String statement) {
+        run("CREATE KEYSPACE ks");
+        run(
+                statement
+                        + "replication = {'class': 'NetworkTopologyStrategy', 'east': 1} AND auto_replication_factor = 3");
+        assertThat(schema.userKeyspaces())
+                .allMatch(each -> each.replication().factorIn("east") == 3);
+    }
+
     @Test
     void aNegativeLimitIsRefused() {
         run("CREATE KEYSPACE ks");

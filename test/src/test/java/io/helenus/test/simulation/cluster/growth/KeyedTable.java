@@ -29,7 +29,7 @@ abstract sealed class KeyedTable permits CqlTable, ItemTable {
     private final List<Access> insertions = new ArrayList<>();
     private final Map<Integer, Access> deletions = new HashMap<>();
 
-    /// The operator has given up the rows that were written before this time.
+    /// The operator has given up the writes and deletions from before this time, with the last replica that had them.
     private long givenUpUntil = -1;
 
     /// Until the final repair, quorums may miss what was written before this time.
@@ -131,7 +131,10 @@ abstract sealed class KeyedTable permits CqlTable, ItemTable {
         if (isFound && insertion.isRefused()) {
             throw violation("forbidden value", key, read, insertion);
         }
-        if (isFound && deletion != null && mustSee(read, deletion)) {
+        if (isFound
+                && deletion != null
+                && deletion.begin() > givenUpUntil
+                && mustSee(read, deletion)) {
             throw violation("deleted data returns", key, read, deletion);
         }
         boolean mayBeDeleted = deletion != null && !deletion.isRefused();

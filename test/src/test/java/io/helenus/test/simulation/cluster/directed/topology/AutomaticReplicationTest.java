@@ -210,19 +210,18 @@ final class AutomaticReplicationTest {
     }
 
     @Test
-    void aJoinWaitsForAFactorThatHasYetToRise(Script script) {
-        start(script, 2, SimulatedCluster.replicationClause(Map.of("dc1", 1)));
-        script.post(script.node(0), "/v1/automation/pause");
-        script.define("ALTER KEYSPACE ks WITH auto_replication_factor = 3");
-        SimulatedNode third = script.topology.beginBootstrap();
+    void aJoinWaitsWhileAHeldUpgradeWouldMakeItMoveTheOnlyCopy(Script script) {
+        script.settings.put("hold_feature_level", "10");
+        start(script, 1, "");
+        SimulatedNode second = script.topology.beginBootstrap();
         script.sleep(30 * SECOND);
-        assertThat(script.cluster.state().nodes()).hasSize(2);
+        assertThat(script.cluster.state().nodes()).hasSize(1);
 
-        script.post(script.node(0), "/v1/automation/resume");
-        workUntil(script, settles(script, 3, 3));
+        script.post(script.node(0), "/v1/upgrade/finalize");
+        workUntil(script, settles(script, 2, 2));
         script.awaitAllUp();
         script.awaitReplay();
-        assertComplete(script, third);
+        assertComplete(script, second);
     }
 
     @Test
