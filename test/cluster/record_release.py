@@ -357,7 +357,7 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawTextHelpFormatter)
     parser.add_argument("release")
     parser.add_argument("prefix", nargs="?", default="127.0.223.", help="of the nodes' addresses")
-    parser.add_argument("--checkout", help="a built checkout of the release; by default release.sh builds one")
+    parser.add_argument("--checkout", help="a built checkout of the release; otherwise one is built")
     parser.add_argument("--only", choices=RECORDINGS, help="record one fixture")
     arguments = parser.parse_args()
     os.environ.update(HELENUS_SUPERUSER_PASSWORD=LOGIN[1], HELENUS_USERNAME=LOGIN[0],
