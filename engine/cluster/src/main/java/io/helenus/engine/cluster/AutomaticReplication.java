@@ -114,6 +114,13 @@ public final class AutomaticReplication {
         return null;
     }
 
+    /// Whether fewer replicas serve a group's reads than its automatic factor wants, although there are nodes for them.
+    public static boolean lacksReplicas(ClusterState state, ReplicationGroup group) {
+        return isFollowing(state, group)
+                && raised(state, group, state::servesReads).totalFactor()
+                        > state.readBy(group).totalFactor();
+    }
+
     /// A group whose factor has yet to be lowered; null if there is none.
     static @Nullable ReplicationGroup awaitingDecrease(ClusterState state) {
         return state.schema().groups().stream()

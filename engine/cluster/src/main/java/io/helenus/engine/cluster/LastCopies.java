@@ -82,7 +82,7 @@ public record LastCopies(List<ClusterNode> nodes, List<ReplicationGroup> groups)
     public String refusal(String acceptance) {
         boolean isOne = nodes.size() == 1;
         return ("%s the last available replica of some rows of %s. To keep these rows, start %s again; a data directory also works on another host."
-                        + " To give up their writes and deletions, %s. 'helenus backup restore --merge' then brings back the rows that a backup has")
+                        + " To accept that writes are lost and recently deleted rows can return, %s. 'helenus backup restore --merge' then brings back the rows that a backup has")
                 .formatted(
                         isOne
                                 ? "Node %s has".formatted(nodes.getFirst())
@@ -97,6 +97,10 @@ public record LastCopies(List<ClusterNode> nodes, List<ReplicationGroup> groups)
         if (!isEmpty()) {
             throw new InvalidTransformationException(refusal(acceptance));
         }
+    }
+
+    public List<String> tableNames() {
+        return tableNames(groups);
     }
 
     /// The names of the groups' tables, in order and without views.

@@ -79,7 +79,7 @@ abstract sealed class OperatorCommands implements Compactions permits Compaction
 
     @Override
     public CompletableFuture<Outcome> cleanup(TableStore table) {
-        return cleanup(table, owned, false, _ -> true, _ -> true);
+        return cleanup(table, owned::keptByCleanup, false, _ -> true, _ -> true);
     }
 
     @Override

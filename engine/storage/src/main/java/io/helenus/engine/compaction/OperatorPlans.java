@@ -200,8 +200,7 @@ final class OperatorPlans {
             }
         }
         // The small files free the space that the large ones need. Those with deletions follow,
-        // still
-        // oldest first, so that few have to be deferred.
+        // still oldest first, so that few have to be deferred.
         rewritten.sort(
                 Comparator.comparingLong(file ->
                         CleanupOrder.hasDeletions(file) ? Long.MAX_VALUE : file.file().bytes()));

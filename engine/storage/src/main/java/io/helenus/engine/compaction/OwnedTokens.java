@@ -11,6 +11,11 @@ public interface OwnedTokens {
     /// Ascending, and none wraps or overlaps another.
     List<TokenRange> of(TableStore table);
 
+    /// The ranges that an operator's cleanup keeps: the owned ones, and the others that may have too few copies elsewhere.
+    default List<TokenRange> keptByCleanup(TableStore table) {
+        return of(table);
+    }
+
     /// The first token of each of the ring's ranges that this node replicates, ascending. Ownership mostly changes at these.
     default List<Long> rangeStarts(TableStore table) {
         return List.of();

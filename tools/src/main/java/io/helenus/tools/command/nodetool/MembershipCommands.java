@@ -94,6 +94,7 @@ final class MembershipCommands {
                 case "abort" -> TopologyCommands.printAborted("removal", response, out);
                 default -> {}
             }
+            loss.printLosses(response, out);
         }
 
         private static String status(Json.Members response) {

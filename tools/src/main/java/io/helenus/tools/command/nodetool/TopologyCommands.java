@@ -214,6 +214,7 @@ final class TopologyCommands {
         @Override
         void print(Json.Members response, PrintWriter out) {
             out.println("Removed node %s. %s".formatted(response.text("removed"), REPAIR_ADVICE));
+            loss.printLosses(response, out);
         }
     }
 

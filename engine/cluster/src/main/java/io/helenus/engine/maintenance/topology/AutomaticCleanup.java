@@ -29,10 +29,12 @@ import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -52,7 +54,7 @@ import org.slf4j.LoggerFactory;
 /// A range is lost only when its new replicas have it durably and serve its reads. Cleanup keeps pending ranges, so it
 /// runs while nodes join or leave, and [TableOwnership] stops it only when this node gains a range. A node that leaves the
 /// cluster keeps all its data. So does a keyspace without replicas, such as one with replication factor 0: its former
-/// replicas have the only copies. For the same reason, a range is not cleaned up while one of its replicas is down.
+/// replicas have the only copies. For the same reason, the [DegradedRanges] are not cleaned up.
 ///
 /// While the node loses ranges in steps, a *partial* cleanup follows each of them, as soon as the writes to them have ended. It flushes
 /// nothing, leaves out the files that a later step would rewrite again, and lets the ranges stay stale. The complete cleanup follows
@@ -91,6 +93,9 @@ final class AutomaticCleanup {
 
     /// The groups with stale ranges that this node serves again, and that a table has yet to record as missing. Never iterated.
     private final Set<String> unmarked = new HashSet<>();
+
+    /// When each group's oldest stale range was lost, in wall-clock microseconds. Unknown after a restart. Never iterated.
+    private final Map<String, Long> lostSince = new HashMap<>();
 
     private long
             layout; // counts the changes of this node's ranges; a cleanup for an earlier one ends
@@ -174,12 +179,22 @@ final class AutomaticCleanup {
     synchronized void changed(ClusterState before, ClusterState after) {
         noteDropped(before, after);
         Map<String, RangeSet> lost = carriedOver(before.schema(), after.schema());
-        if (lost.isEmpty() && TableOwnership.isSameLayout(before, after)) {
+        boolean isCarriedOver = !lost.isEmpty();
+        if (!isCarriedOver && TableOwnership.isSameLayout(before, after)) {
             return;
         }
         lostRanges(before, after).forEach((id, ranges) -> lost.merge(id, ranges, RangeSet::plus));
         lost.keySet().stream().filter(id -> losesMore(after, id)).forEach(stepping::add);
         healServedRanges(before, after);
+        lostSince.keySet().retainAll(stale.groups());
+        // A snapshot may skip a loss of any age, and another group's ranges keep theirs.
+        if (after.epoch() == before.epoch() + 1 && !isCarriedOver) {
+            lost.keySet().stream()
+                    .filter(id -> stale.of(id).isEmpty())
+                    .forEach(id -> lostSince.put(id, environment.storage().wallMicros()));
+        } else {
+            lostSince.clear();
+        }
         recordLosses(lost, after);
         if (before.operations().handovers().isEmpty()
                 && !after.operations().handovers().isEmpty()) {
@@ -342,8 +357,8 @@ final class AutomaticCleanup {
     /// tombstones that shadow them. Blocks.
     ///
     /// This also removes what the node has received as a pending replica. The sources have those writes once they have
-    /// ended, so the ranges stay stale, and streaming waits, for that long. While a replica is down, recent SSTables stay: the sources
-    /// still have the tombstones for their rows, but may lack the rows.
+    /// ended, so the ranges stay stale, and streaming waits, for that long. Of [DegradedRanges], the rows stay for which
+    /// the sources still have every tombstone, because they may lack the rows.
     ///
     /// @throws IllegalStateException if it has to be tried again
     void dropStaleRows(List<RangeFetch.Part> parts) {
@@ -368,10 +383,15 @@ final class AutomaticCleanup {
         ClusterState state;
         RangeSet ranges;
         long begun;
+        OptionalLong lostMicros;
         synchronized (this) {
             state = environment.cluster().state();
             ranges = regained(state, id).intersect(streamed);
             begun = losses;
+            lostMicros =
+                    lostSince.containsKey(id)
+                            ? OptionalLong.of(lostSince.get(id))
+                            : OptionalLong.empty();
             if (ranges.isEmpty()) {
                 return;
             }
@@ -394,7 +414,10 @@ final class AutomaticCleanup {
                             ranges,
                             () -> hasLostNothingSince(begun),
                             kept,
-                            table -> keepsRecent ? regains.mayHaveDeletedRows(table) : _ -> true);
+                            table ->
+                                    keepsRecent
+                                            ? regains.mayHaveDeletedRows(table, lostMicros)
+                                            : _ -> true);
             if (!left.isEmpty()) {
                 throw new IOException(
                         "tables %s have a corrupt SSTable or are not open".formatted(left));

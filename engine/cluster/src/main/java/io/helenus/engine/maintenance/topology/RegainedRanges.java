@@ -10,12 +10,9 @@ import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.lookup.Lookup;
-import io.helenus.gossip.ring.Placement;
 import io.helenus.gossip.ring.RangeSet;
-import io.helenus.gossip.ring.TokenRange;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -32,21 +29,8 @@ record RegainedRanges(TransferEnvironment environment) {
     /// The time that streaming has to fetch a tombstone before a source may purge it.
     private static final long STREAMING_MICROS = TimeUnit.DAYS.toMicros(1);
 
-    /// The ranges that may have too few copies, because one of their replicas is down.
     RangeSet degraded(ClusterState state, ReplicationGroup group) {
-        Set<UUID> down = downNodes(state);
-        if (down.isEmpty()) {
-            return RangeSet.EMPTY;
-        }
-        Placement placement = state.readPlacement(state.readBy(group));
-        List<TokenRange> ranges = new ArrayList<>();
-        for (int i = 0; i < placement.rangeCount(); i++) {
-            if (placement.naturalOfRange(i).members().stream()
-                    .anyMatch(member -> down.contains(member.hostId()))) {
-                ranges.add(placement.range(i));
-            }
-        }
-        return new RangeSet(ranges);
+        return DegradedRanges.of(state, group, downNodes(state));
     }
 
     /// The host ids of the other nodes that are down. Not to be iterated.
@@ -60,9 +44,14 @@ record RegainedRanges(TransferEnvironment environment) {
 
     /// Selects the SSTables with writes that a purged tombstone may have shadowed: one is newer than its write, and stays for
     /// `gc_grace_seconds`. A timestamp in the future does not date its write.
-    Predicate<SSTable> mayHaveDeletedRows(TableSchema table) {
+    ///
+    /// @param lostMicros when the rows became stale, if that is known. They have missed no deletion from before then.
+    Predicate<SSTable> mayHaveDeletedRows(TableSchema table, OptionalLong lostMicros) {
         long now = environment.storage().wallMicros();
         long grace = TimeUnit.SECONDS.toMicros(table.options().gcGraceSeconds());
+        if (lostMicros.isPresent() && lostMicros.getAsLong() > now - grace + STREAMING_MICROS) {
+            return _ -> false;
+        }
         return file ->
                 file.file().minTimestamp() <= now - grace + STREAMING_MICROS
                         || file.file().maxTimestamp() > now + STREAMING_MICROS;

@@ -2,7 +2,7 @@ package io.helenus.engine.maintenance.topology;
 
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
-import io.helenus.engine.cluster.metadata.ClusterMetadata;
+import io.helenus.engine.cluster.metadata.MetadataService;
 import io.helenus.engine.cluster.placement.OwnedRanges;
 import io.helenus.engine.compaction.Compactions;
 import io.helenus.engine.compaction.OwnedTokens;
@@ -15,17 +15,19 @@ import io.helenus.gossip.ring.TokenRange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableSet;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// The token ranges of each table that this node owns in the current cluster state, for cleanup and compaction. Any thread.
 public final class TableOwnership implements OwnedTokens {
-    private volatile @Nullable ClusterMetadata cluster;
+    private volatile @Nullable MetadataService cluster;
 
     /// Stops cleanups when the node gains a range, because they were planned to remove it.
-    public void follow(ClusterMetadata metadata, Compactions compactions) {
+    public void follow(MetadataService metadata, Compactions compactions) {
         cluster = metadata;
         metadata.addListener((before, after) -> {
             if (before == null || mayHaveGained(before, after, metadata.hostId())) {
@@ -83,11 +85,29 @@ public final class TableOwnership implements OwnedTokens {
 
     @Override
     public List<TokenRange> of(TableStore table) {
-        ClusterMetadata known = cluster;
+        MetadataService known = cluster;
         ClusterState state = known == null ? null : known.current();
         return known == null || state == null
                 ? List.of(TokenRange.ALL_UNWRAPPED)
                 : of(state, table, known.hostId());
+    }
+
+    @Override
+    public List<TokenRange> keptByCleanup(TableStore table) {
+        MetadataService known = cluster;
+        ClusterState state = known == null ? null : known.current();
+        ReplicationGroup group = state == null ? null : groupOf(state, table);
+        if (known == null || state == null || group == null) {
+            return of(table);
+        }
+        Set<UUID> down =
+                state.nodes().values().stream()
+                        .filter(node -> !known.isUp(node))
+                        .map(ClusterNode::hostId)
+                        .collect(Collectors.toSet());
+        return new RangeSet(OwnedRanges.of(state, group, known.hostId()))
+                .plus(DegradedRanges.of(state, group, down))
+                .ranges();
     }
 
     static List<TokenRange> of(ClusterState state, TableStore table, UUID hostId) {
@@ -114,7 +134,7 @@ public final class TableOwnership implements OwnedTokens {
 
     @Override
     public List<TokenRange> departing(TableStore table) {
-        ClusterMetadata known = cluster;
+        MetadataService known = cluster;
         ClusterState state = known == null ? null : known.current();
         ReplicationGroup group = state == null ? null : groupOf(state, table);
         if (known == null || state == null || group == null) {
@@ -142,7 +162,7 @@ public final class TableOwnership implements OwnedTokens {
 
     @Override
     public List<Long> rangeStarts(TableStore table) {
-        ClusterMetadata known = cluster;
+        MetadataService known = cluster;
         ClusterState state = known == null ? null : known.current();
         ClusterNode self = known == null || state == null ? null : state.node(known.hostId());
         if (state == null

@@ -28,7 +28,7 @@
 /// | `RegainedRanges` | which stale rows may be the last copy; hands a range that returns without streaming to healing |
 /// | `ReplicaErasure` | removes a table that has left the data centre from the Paxos state, hints, batchlog and commit log |
 /// | `StreamingServices` | starts streaming, healing and automatic cleanup on a node |
-/// | `TableOwnership` | the token ranges that cleanup must keep |
+/// | `TableOwnership`, `DegradedRanges` | the token ranges that cleanup must keep |
 ///
 /// # Bootstrap
 ///

@@ -1,11 +1,13 @@
 package io.helenus.engine.server.admin.routes;
 
+import io.helenus.engine.cluster.LastCopies;
 import io.helenus.engine.server.admin.AdminException;
 import io.helenus.engine.server.admin.AdminRequest;
 import io.helenus.engine.server.admin.AdminRoute;
 import io.helenus.engine.server.admin.NodeControl;
 import io.helenus.engine.util.json.Json;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 
@@ -40,7 +42,11 @@ public record MembershipRoutes(NodeControl node) {
         } catch (IllegalArgumentException e) {
             throw AdminException.invalid("host_id is '%s', must be a UUID".formatted(text));
         }
+        List<String> lost = LastCopies.on(node.cluster().state(), Set.of(hostId)).tableNames();
         return node.removeNode(hostId, request.flag(TopologyRoutes.ACCEPT_DATA_LOSS))
-                .thenApply(_ -> Json.object().put("removed", hostId.toString()));
+                .thenApply(_ ->
+                        Json.object()
+                                .put("removed", hostId.toString())
+                                .putTexts(TopologyRoutes.LOST_TABLES, lost));
     }
 }

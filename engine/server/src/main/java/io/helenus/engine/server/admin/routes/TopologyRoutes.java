@@ -35,6 +35,9 @@ public record TopologyRoutes(NodeControl node, TopologyOperator operator, Quorum
     /// The flag that lets a route give up the [LastCopies] of rows.
     public static final String ACCEPT_DATA_LOSS = "accept_data_loss";
 
+    /// The member of a response that names the tables whose last replica of some rows was removed.
+    public static final String LOST_TABLES = "tables_with_lost_rows";
+
     public List<AdminRoute> routes() {
         return List.of(
                 AdminRoute.get(
@@ -233,10 +236,13 @@ public record TopologyRoutes(NodeControl node, TopologyOperator operator, Quorum
     }
 
     private CompletionStage<Json> assassinate(ClusterNode dead, AdminRequest request) {
+        List<String> lost = LastCopies.on(state(), Set.of(dead.hostId())).tableNames();
         return operator.assassinate(dead, request.flag(ACCEPT_DATA_LOSS))
                 .thenApply(outcome -> {
                     AdminException.requireDone("The node was not removed", outcome);
-                    return Json.object().put("removed", dead.hostId().toString());
+                    return Json.object()
+                            .put("removed", dead.hostId().toString())
+                            .putTexts(LOST_TABLES, lost);
                 });
     }
 

@@ -225,6 +225,30 @@ final class AutomaticReplicationTest {
     }
 
     @Test
+    void aFactorThatBecomesAutomaticDuringAJoinKeepsTheFormerCopy(Script script) {
+        start(script, 1, SimulatedCluster.replicationClause(Map.of("dc1", 1)));
+        try (var _ = script.faults.drop(Verb.FETCH_KEYSPACE)) {
+            try (var _ = script.faults.drop(Verb.STREAM_PREPARE)) {
+                script.topology.beginBootstrap();
+                script.await(
+                        "the registration", 60, () -> script.cluster.state().nodes().size() == 2);
+                script.define("ALTER KEYSPACE ks WITH auto_replication_factor = 3");
+            }
+            script.await("the join", 120, () -> script.cluster.state().nextToMove() == null);
+            script.sleep(30 * SECOND);
+            script.postAll("/v1/flush");
+            script.postAll("/v1/cleanup");
+            assertThat(
+                            script.table(script.node(0), "kv").sstables().stream()
+                                    .mapToLong(file -> file.reader().metadata().rows())
+                                    .sum())
+                    .isGreaterThanOrEqualTo(rows);
+        }
+        workUntil(script, settles(script, 2, 2));
+        script.nodes().forEach(node -> assertComplete(script, node));
+    }
+
+    @Test
     void aNodeThatIsDownLowersNoFactor(Script script) {
         start(script, 3, SimulatedCluster.replicationClause(Map.of("dc1", 1)));
         try (var _ = script.faults.drop(Verb.FETCH_KEYSPACE)) {

@@ -67,7 +67,10 @@ final class LastCopyTest {
 
         script.stop(dead);
         script.cluster.forget(dead);
-        script.post(script.node(0), route + dead.hostId() + ACCEPTED);
+        assertThat(
+                        script.post(script.node(0), route + dead.hostId() + ACCEPTED)
+                                .texts("tables_with_lost_rows"))
+                .containsExactly("ks.kv");
         script.topology.awaitMovement();
         assertThat(count(script)).isLessThan(ROWS);
     }

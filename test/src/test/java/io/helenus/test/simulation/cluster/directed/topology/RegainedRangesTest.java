@@ -108,7 +108,9 @@ final class RegainedRangesTest {
         SimulatedNode joiner = join(script);
         script.stop(joiner);
         script.sleep(30 * SECOND);
-
+        script.nodes().stream()
+                .filter(SimulatedNode::isServing)
+                .forEach(node -> script.post(node, "/v1/cleanup"));
         assassinate(script, joiner);
         script.topology.awaitMovement();
         script.sleep(15 * SECOND);
@@ -140,12 +142,13 @@ final class RegainedRangesTest {
     }
 
     /// The former replica is the only live node with these writes when it begins to stream their range again.
-    @Test
-    void aRemovalKeepsRecentWritesThatItsSourcesLack(Script script) {
+    @ParameterizedTest
+    @ValueSource(strings = {"", " USING TIMESTAMP 1"})
+    void aRemovalKeepsWritesThatItsSourcesLack(String age, Script script) {
         script.disableHints();
         start(script, 2);
         for (int k = 0; k < ROWS; k++) {
-            script.writeOnlyTo(script.topology.replicas(k).get(k % 2), Script.INSERT, k, k);
+            script.writeOnlyTo(script.topology.replicas(k).get(k % 2), Script.INSERT + age, k, k);
         }
         SimulatedNode joiner = join(script);
 
