@@ -300,10 +300,11 @@ class NodeToolTest {
                           RELEASE_VERSION:4:5\\.0\\.6
                           SCHEMA:5:[0-9a-f-]{36}
                           METADATA_EPOCH:6:\\d+
-                          NET_VERSION:7:11
+                          NET_VERSION:7:12
                           LOAD:8:0
                           RPC_READY:9:false
                           DISK_SPACE:\\d+:\\d+,\\d+,\\d+,[A-Z_]+,\\d+
+                          WRITE_TIMEOUTS:\\d+:\\d+,\\d+
                           STATUS:\\d+:NORMAL,-?\\d+
                           STATUS_WITH_PORT:\\d+:NORMAL,-?\\d+
                           TOKENS:\\d+:<hidden>

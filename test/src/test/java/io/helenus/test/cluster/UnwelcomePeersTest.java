@@ -110,9 +110,9 @@ final class UnwelcomePeersTest {
                         "unsupported connection kind 2 or version 9"),
                 new Stranger(
                         "messages of later versions only",
-                        hello + greetingOfVersions(12, 13),
+                        hello + greetingOfVersions(13, 14),
                         accepted,
-                        "it supports internode versions 12 to 13, this node 10 to 11"),
+                        "it supports internode versions 13 to 14, this node 11 to 12"),
                 new Stranger(
                         "garbage after a good beginning",
                         hello + "\0(Dear Sir or Madam, may I ask for a moment of your time?",

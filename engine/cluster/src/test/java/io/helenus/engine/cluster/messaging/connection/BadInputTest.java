@@ -260,8 +260,8 @@ final class BadInputTest {
     @Test
     void versionsOfMessagesWithoutACommonOne() throws IOException {
         byte[] greeting = bytes(Handshake.encode(greeting(Lane.SMALL)));
-        greeting[2] = 12;
-        greeting[3] = 13;
+        greeting[2] = 13;
+        greeting[3] = 14;
         int end = greeting.length - Integer.BYTES;
         ByteBuffer.wrap(greeting).putInt(end, Frame.crc(ByteBuffer.wrap(greeting, 0, end)));
         try (Socket socket = connect()) {
@@ -270,7 +270,7 @@ final class BadInputTest {
             Reply reply = reply(untilClosed(socket));
             assertThat(reply.status()).isEqualTo(Status.NO_COMMON_VERSION);
             assertThat(reply.reason())
-                    .isEqualTo("it supports internode versions 12 to 13, this node 10 to 11");
+                    .isEqualTo("it supports internode versions 13 to 14, this node 11 to 12");
         }
     }
 

@@ -45,8 +45,8 @@ final class HandshakeTest {
         assertThat(HexFormat.of().formatHex(all))
                 .isEqualTo(
                         "0028" // what follows
-                                + "0a" // oldest
-                                + "0b" // newest
+                                + "0b" // oldest
+                                + "0c" // newest
                                 + "02" // large
                                 + "0201" // connection 513
                                 + "01" // compressed
@@ -120,8 +120,8 @@ final class HandshakeTest {
 
     @Test
     void otherVersionsAreNamed() {
-        assertThat(Handshake.versionMismatch(ByteBuffer.wrap(new byte[] {12, 13})))
-                .isEqualTo("it supports internode versions 12 to 13, this node 10 to 11");
-        assertThat(Handshake.versionMismatch(ByteBuffer.wrap(new byte[] {11, 12}))).isNull();
+        assertThat(Handshake.versionMismatch(ByteBuffer.wrap(new byte[] {13, 14})))
+                .isEqualTo("it supports internode versions 13 to 14, this node 11 to 12");
+        assertThat(Handshake.versionMismatch(ByteBuffer.wrap(new byte[] {12, 13}))).isNull();
     }
 }
