@@ -6,8 +6,10 @@ import io.helenus.engine.cluster.NodeState;
 import io.helenus.engine.cluster.health.Capability;
 import io.helenus.engine.cluster.health.ReplicaHealth;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
+import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.replication.CoordinatorComponents;
 import io.helenus.engine.replication.request.CoordinatorEnvironment;
+import io.helenus.engine.schema.ReplicationGroup;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.schema.TableTrait;
 import io.helenus.engine.schema.options.DecisionScope;
@@ -20,6 +22,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -48,6 +52,9 @@ public final class ChangeRelay {
     private volatile Map<LaneId, Loop> loops = Map.of(); // written by the task
     private volatile boolean isStopped;
 
+    /// When this region began to serve the tables that it has gained since the node started. Never iterated.
+    private final Map<UUID, Long> addedMicros = new ConcurrentHashMap<>();
+
     /// @param workers run each task on a virtual thread
     public ChangeRelay(
             ClusterMetadata cluster,
@@ -71,8 +78,33 @@ public final class ChangeRelay {
     }
 
     public void start() {
-        cluster.addListener((_, after) -> changed(after));
+        cluster.addListener((before, after) -> {
+            if (before != null && !before.relocations().equals(after.relocations())) {
+                noteAdditions(before, after);
+                // A region may be added and removed again within one pause.
+                loops.values().forEach(Loop::wake);
+            }
+            changed(after);
+        });
         changed(cluster.state());
+    }
+
+    /// A small table can be streamed between two steps of its lanes, which then have not raised the timestamp floor.
+    private void noteAdditions(ClusterState before, ClusterState after) {
+        String region = environment.replicas().datacenter();
+        addedMicros.keySet().removeIf(table -> after.schema().table(table) == null);
+        if (after.operations().failovers().containsKey(region)) {
+            return; // the failback stores the floor
+        }
+        for (ReplicationGroup group : before.relocatingGroups()) {
+            ReplicationGroup same = after.schema().counterpartOf(group);
+            if (same != null
+                    && before.readBy(group).factorIn(region) == 0
+                    && after.readBy(same).factorIn(region) > 0) {
+                long now = environment.clock().micros();
+                same.tables().forEach(table -> addedMicros.put(table.id(), now));
+            }
+        }
     }
 
     private void changed(ClusterState state) {
@@ -154,6 +186,8 @@ public final class ChangeRelay {
         private final LaneId id;
         private final String name;
         private int failures;
+        private volatile CompletableFuture<Void> pause = new CompletableFuture<>();
+        private volatile boolean isWoken;
 
         Loop(LaneId id, String name) {
             this.id = id;
@@ -161,15 +195,30 @@ public final class ChangeRelay {
         }
 
         void schedule(long delayNanos) {
-            environment
-                    .timer()
-                    .after(
-                            delayNanos,
-                            () -> {
-                                if (!isStopped && loops.get(id) == this) {
-                                    workers.execute(() -> schedule(step()));
-                                }
-                            });
+            CompletableFuture<Void> over = new CompletableFuture<>();
+            pause = over;
+            Callbacks.whenComplete(
+                    over,
+                    (_, _) -> {
+                        if (!isStopped && loops.get(id) == this) {
+                            workers.execute(this::run);
+                        }
+                    });
+            environment.timer().after(delayNanos, () -> over.complete(null));
+            if (isWoken) {
+                over.complete(null);
+            }
+        }
+
+        /// Ends the pause, or skips the next one if a step is running.
+        void wake() {
+            isWoken = true;
+            pause.complete(null);
+        }
+
+        private void run() {
+            isWoken = false;
+            schedule(step());
         }
 
         private long step() {
@@ -182,7 +231,9 @@ public final class ChangeRelay {
                         lane == null
                                 ? LaneRelay.PAUSE_NANOS_MAX
                                 : relay.step(
-                                        lane, cluster.state().operations().failovers().keySet());
+                                        lane,
+                                        cluster.state().operations().failovers().keySet(),
+                                        addedMicros.getOrDefault(id.table, 0L));
                 failures = 0;
                 return pauseNanos;
             } catch (RuntimeException e) {

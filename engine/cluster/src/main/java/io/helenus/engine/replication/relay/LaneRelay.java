@@ -52,6 +52,7 @@ final class LaneRelay {
 
     private Set<Long> failedOver = Set.of(); // tags; never iterated
     private long timestampFloor;
+    private long preparedMicros; // the addition of this region for which the floor was last raised
     private boolean isLoaded;
     private boolean isCheckpointDue;
     private long checkpointNanos;
@@ -73,15 +74,21 @@ final class LaneRelay {
     }
 
     /// @param lost the data centres that are failed over
+    /// @param addedMicros when this region began to serve the table; 0 if this node has not seen that
     /// @return the pause before the next step
     /// @throws RuntimeException if a source has failed; the others have advanced
-    long step(FeedLane lane, Set<String> lost) {
+    long step(FeedLane lane, Set<String> lost, long addedMicros) {
         String local = environment.replicas().datacenter();
         if (!lane.base().replicas().hasReplicasIn(local)) { // it is being streamed
             if (!lost.contains(local)) {
                 lane.prepareNewRegion(replication.coordinator, now());
             }
             return PAUSE_NANOS_MAX;
+        }
+        if (addedMicros > preparedMicros) {
+            lane.prepareNewRegion(replication.coordinator, addedMicros);
+            preparedMicros = addedMicros;
+            isLoaded = false;
         }
         Map<Long, String> regions = updateSources(lane);
         failedOver =
