@@ -9,6 +9,7 @@ import io.helenus.engine.maintenance.streaming.QuorumOverlap.Copy;
 import io.helenus.engine.maintenance.streaming.QuorumOverlap.Verdict;
 import io.helenus.engine.maintenance.streaming.RangeFetch.Part;
 import io.helenus.engine.maintenance.streaming.Sources.Completeness;
+import io.helenus.engine.schema.TableSchema;
 import io.helenus.gossip.Location;
 import io.helenus.gossip.ring.Member;
 import io.helenus.gossip.ring.Placement;
@@ -34,7 +35,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Two rules hold for every cause:
 ///
-/// - A replica that gives a range up is a source, because it deletes its copy afterwards and may have the only one.
+/// - A replica that gives a range up is a source, because it deletes its copy afterwards and may have the only one. Only the
+///   quorum writes of a global table make that unnecessary.
 /// - Unless the receiver takes the place of one complete replica, the sources overlap every quorum ([QuorumOverlap]).
 ///   A replica that is rolled back or corrupt does not count for that.
 ///
@@ -204,7 +206,7 @@ public final class SourcePlanner {
                 all.stream()
                         .filter(each ->
                                 isAvailable(each)
-                                        || outgoing.contains(each)
+                                        || (outgoing.contains(each) && !hasOnlyQuorumWrites())
                                         || health.isAwaited().test(each))
                         .toList();
         // A rebuild that finds only its own copy would report success without any work.
@@ -262,11 +264,21 @@ public final class SourcePlanner {
         return fallback;
     }
 
+    /// Whether the group is a global table, whose regions acknowledge every write at a local quorum. Its replication changes without a
+    /// replica that is down, if the sources overlap the quorums of all regions.
+    private boolean hasOnlyQuorumWrites() {
+        TableSchema owner = request.group().owner();
+        return request.cause() == FetchCause.REPLICATION_CHANGE
+                && owner != null
+                && owner.options().dynamodb().isRegional();
+    }
+
     /// The least verdict for the data centres whose local quorums have to be kept: the receiver's, or all if the quorums change.
     private Verdict judge(RangeMovement movement, List<Member> all, List<Member> sources) {
         Stream<Location> locations =
                 request.cause() == FetchCause.REPLICATION_CHANGE
-                        ? movement.after().members().stream().map(Member::location)
+                        ? (hasOnlyQuorumWrites() ? all : movement.after().members())
+                                .stream().map(Member::location)
                         : Stream.of(location());
         return locations
                 .map(Location::dataCenter)

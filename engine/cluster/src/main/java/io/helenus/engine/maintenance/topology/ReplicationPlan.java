@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /// | 2 | a further replica in a data centre that had none | the first one there, so that the range crosses the link once |
 ///
 /// A range that loses a replica waits for all its old and new replicas, so that no copy is deleted before the new replicas have every
-/// write. Any other range can do without dead nodes:
+/// write. Any other range can do without dead nodes, as can a global table without sources that are dead:
 ///
 /// | dead node | is left out if |
 /// |---|---|
