@@ -14,6 +14,7 @@ import io.helenus.engine.replication.read.ReadExecutor;
 import io.helenus.engine.replication.read.RowAccess;
 import io.helenus.engine.replication.replica.ReplicaWriter;
 import io.helenus.engine.replication.replica.protocol.WritePayload;
+import io.helenus.engine.replication.request.BlockingWaiter;
 import io.helenus.engine.replication.request.CoordinatorEnvironment;
 import io.helenus.engine.replication.request.ReplicaClient;
 import io.helenus.engine.replication.view.FormerValues;
@@ -249,6 +250,6 @@ public final class ReturningRowCheck implements ReplicaWriter.ViewRowCheck {
                         new WriteBatch().add(view.store(), tombstones),
                         Durability.CONFIGURED,
                         WriteCallback.of(() -> done.complete(null), done::completeExceptionally));
-        done.join();
+        var _ = BlockingWaiter.resultOf(done);
     }
 }
