@@ -96,6 +96,6 @@ final class DecommissionSpaceTest {
                 .contains("Not enough disk space for streaming");
 
         resize(script, List.of(script.node(1)), 50);
-        script.post(leaving, "/v1/decommission");
+        script.await("the decommission is resumed, and ends", 60, () -> !leaving.isMember());
     }
 }
