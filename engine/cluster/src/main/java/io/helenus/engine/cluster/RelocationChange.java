@@ -65,6 +65,7 @@ public final class RelocationChange implements StagedChange {
         }
         ReplicationGroup subject = Objects.requireNonNull(state.schema().group(group));
         if (!relocation.hasMoved()
+                && subject.replication().totalFactor() > 0
                 && OperationChecks.hasReplicas(state.ring(), relocation.before())
                 && !OperationChecks.hasReplicas(state.ring(), subject.replication())) {
             return new Change(
