@@ -1,5 +1,6 @@
 package io.helenus.tools.command.backup;
 
+import org.junit.jupiter.api.TestInfo;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -26,13 +27,19 @@ final class TableReplicationBackupTest {
     private static final String IN = "replication = {'class': 'NetworkTopologyStrategy', %s}";
     private static final int ROWS = 20;
 
+    /// Tags a test whose cluster stays at the feature level of release 2.0.
+    private static final String HELD = "held";
+
     @TempDir private Path directory;
     private BackupCluster cluster;
     private BackupNode east;
 
     @BeforeEach
-    void start() throws Exception {
+    void start(TestInfo test) throws Exception {
         cluster = new BackupCluster(directory);
+        if (test.getTags().contains(HELD)) {
+            cluster.set("hold_feature_level=10");
+        }
         cluster.shortenWriteTimeouts();
         cluster.set("archive_retention=1d", "data_center=east");
         cluster.start(0);
@@ -175,7 +182,9 @@ final class TableReplicationBackupTest {
                 .doesNotContain("east");
     }
 
+    /// Release 2.0 lets `ALTER` take all replicas away.
     @Test
+    @Tag(HELD)
     void theScheduleKeepsTheLastBackupOfATableWithoutReplicas() throws Exception {
         east.execute("CREATE TABLE k.stranded (id int PRIMARY KEY)");
         insert("stranded", 0);

@@ -38,6 +38,7 @@ final class ReplicationChangeTest {
         script.shortenTimeouts();
         script.start(3);
         script.topology.alter(1);
+        script.sleep(15 * SECOND); // for the cleanup, before which a range that returns is guarded
         script.insert(script.node(0), ALL, OLD_ROWS);
         // Leaves time for writes that streaming does not cover.
         script.faults.filter(
