@@ -63,13 +63,13 @@ class BulkConnection:
 
 
 def check_bulk_loads() -> None:
-    kind, text = BulkConnection(PUBLIC).send(BULK_START, b"\0")
+    kind, text = BulkConnection(PUBLIC).send(BULK_START, b"\0\0")
     assert kind == BULK_FAILED and REFUSAL in text, text
 
     login = {"HELENUS_USERNAME": "cassandra", "HELENUS_PASSWORD": PASSWORD}
     helenus("shell", PUBLIC, "-e", "CREATE USER loader WITH PASSWORD 'open-sesame'", code=0, **login)
     idle = BulkConnection(PRIVATE)
-    assert idle.send(BULK_START, b"\0")[0] == BULK_STARTED
+    assert idle.send(BULK_START, b"\0\0")[0] == BULK_STARTED
     assert idle.send(BULK_LOGIN, b"\0\6loader\0\x0bopen-sesame")[0] == BULK_LOGGED_IN
     helenus("shell", PUBLIC, "-e", "DROP ROLE loader", code=0, **login)
     assert idle.reader.read(1) == b""
