@@ -277,8 +277,11 @@ public final class SourcePlanner {
     private Verdict judge(RangeMovement movement, List<Member> all, List<Member> sources) {
         Stream<Location> locations =
                 request.cause() == FetchCause.REPLICATION_CHANGE
-                        ? (hasOnlyQuorumWrites() ? all : movement.after().members())
-                                .stream().map(Member::location)
+                        ? (hasOnlyQuorumWrites()
+                                        ? Stream.concat(
+                                                all.stream(), movement.after().members().stream())
+                                        : movement.after().members().stream())
+                                .map(Member::location)
                         : Stream.of(location());
         return locations
                 .map(Location::dataCenter)
