@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -85,15 +86,17 @@ final class ChangeLogClusterTest {
         }
     }
 
-    /// A key whose stream ends at a token of the ring. The tokens are random, so fixed keys may include none.
-    private static int keyInDividedBucket() {
-        Collection<?> tokens =
-                (Collection<?>)
-                        node(0).session()
-                                .execute("SELECT tokens FROM system.local")
-                                .one()
-                                .get("tokens");
-        long end = Long.parseLong(tokens.iterator().next().toString());
+    /// For each token of the ring, a key before it in the same bucket. The tokens are random, so fixed keys may include none whose
+    /// stream ends at a token, and the replicas may be the same on both sides of a single token.
+    private static Set<Integer> keysInDividedBuckets() {
+        return IntStream.range(0, REPLICAS)
+                .mapToObj(i -> node(i).session().execute("SELECT tokens FROM system.local").one())
+                .flatMap(row -> ((Collection<?>) row.get("tokens")).stream())
+                .map(token -> keyBefore(Long.parseLong(token.toString())))
+                .collect(Collectors.toSet());
+    }
+
+    private static int keyBefore(long end) {
         return IntStream.range(KEYS, Integer.MAX_VALUE)
                 .filter(k -> {
                     long token =
@@ -108,7 +111,8 @@ final class ChangeLogClusterTest {
     void aChangeIsOnTheReplicasOfItsRow() {
         create("two", "rf2", "{'enabled': true}");
         writeKeys("two.t");
-        run(0, "INSERT INTO two.t (k, v) VALUES (%d, 1)".formatted(keyInDividedBucket()));
+        Set<Integer> divided = keysInDividedBuckets();
+        divided.forEach(k -> run(0, "INSERT INTO two.t (k, v) VALUES (%d, 1)".formatted(k)));
 
         List<LoggedChange> copies = new ArrayList<>();
         for (int i = 0; i < REPLICAS; i++) {
@@ -122,7 +126,7 @@ final class ChangeLogClusterTest {
         Map<LoggedChange, Long> counts =
                 copies.stream()
                         .collect(Collectors.groupingBy(change -> change, Collectors.counting()));
-        assertThat(counts).hasSize(KEYS + 1);
+        assertThat(counts).hasSize(KEYS + divided.size());
         assertThat(counts.values()).containsOnly(2L);
         assertThat(copies)
                 .anyMatch(change -> change.stream() != ChangeStreams.bucketEnd(change.stream()));
