@@ -90,6 +90,7 @@
     <bcrypt.version>0.10.2</bcrypt.version>
     <ion.version>1.12.3</ion.version>
     <fastcsv.version>4.4.1</fastcsv.version>
+    <event-ruler.version>2.1.0</event-ruler.version>
     <nimbus.version>10.11.2</nimbus.version>
     <!-- 1.1.0.Final refuses the files of fastparquet, which pads its pages. -->
     <hardwood.version>1.1.0.Beta3</hardwood.version>
@@ -446,6 +447,18 @@
         <groupId>de.siegmar</groupId>
         <artifactId>fastcsv</artifactId>
         <version>${fastcsv.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>software.amazon.event.ruler</groupId>
+        <artifactId>event-ruler</artifactId>
+        <version>${event-ruler.version}</version>
+        <exclusions>
+          <exclusion>
+            <!-- Only annotations. -->
+            <groupId>com.google.code.findbugs</groupId>
+            <artifactId>jsr305</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>com.nimbusds</groupId>

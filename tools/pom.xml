@@ -92,6 +92,15 @@
       <scope>runtime</scope>
     </dependency>
     <dependency>
+      <!-- EventBridge's pattern matching, for the filters of "helenus trigger" (Apache License 2.0). -->
+      <groupId>software.amazon.event.ruler</groupId>
+      <artifactId>event-ruler</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+    </dependency>
+    <dependency>
       <!-- Verifies OpenID Connect tokens (Apache License 2.0). -->
       <groupId>com.nimbusds</groupId>
       <artifactId>nimbus-jose-jwt</artifactId>
