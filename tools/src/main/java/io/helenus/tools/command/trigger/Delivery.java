@@ -4,7 +4,6 @@ import io.helenus.engine.util.background.Backoff;
 import io.helenus.tools.command.trigger.TriggerMetrics.Fate;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 
 /// Sends the batches of one shard, and decides what follows a failure. One thread.
@@ -13,6 +12,9 @@ import java.util.function.Consumer;
 /// neither its neighbours nor the records of an outage become dead letters.
 final class Delivery {
     private static final long FIRST_BACKOFF_MILLIS = 100;
+
+    /// The limit for a record that is too large, if `--max-attempts` sets none. No retry would make it smaller.
+    private static final int OVERSIZE_ATTEMPTS = 12;
 
     private final TriggerContext context;
     private final int shard;
@@ -44,10 +46,19 @@ final class Delivery {
     ///
     /// @return the number of records at the start of the batch that are delivered or dead letters
     int send(List<EventRecord> batch) throws InterruptedException {
+        return send(batch, true);
+    }
+
+    /// As [#send], for a truncation or a load, which never becomes a dead letter.
+    int sendBarrier(EventRecord record) throws InterruptedException {
+        return send(List.of(record), false);
+    }
+
+    private int send(List<EventRecord> batch, boolean mayGiveUp) throws InterruptedException {
         if (failures > 0) {
             Thread.sleep(
                     Duration.ofNanos(
-                            backoff.jitteredNanos(failures - 1, ThreadLocalRandom.current())));
+                            backoff.jitteredNanos(failures - 1, context.environment().random())));
         }
         Outcome outcome = post(batch);
         context.metrics().count(outcome.kind());
@@ -75,7 +86,7 @@ final class Delivery {
                             .formatted(batch.size(), outcome.reason()));
             return 0;
         }
-        return outcome.done() + (fail(batch.get(outcome.done()), outcome) ? 1 : 0);
+        return outcome.done() + (fail(batch.get(outcome.done()), outcome, mayGiveUp) ? 1 : 0);
     }
 
     private Outcome post(List<EventRecord> batch) throws InterruptedException {
@@ -89,14 +100,15 @@ final class Delivery {
     }
 
     /// @return whether the record has become a dead letter
-    private boolean fail(EventRecord record, Outcome outcome) throws InterruptedException {
+    private boolean fail(EventRecord record, Outcome outcome, boolean mayGiveUp)
+            throws InterruptedException {
         attempts++;
         failures = attempts;
         recordsMax = 1;
         String failure =
                 "record %s failed in attempt %s: %s"
                         .formatted(record.id(), attempts, outcome.reason());
-        if (attempts != context.options().maxAttempts) {
+        if (!mayGiveUp || !isExhausted(record, outcome)) {
             log.accept(failure + "; retrying");
             return false;
         }
@@ -112,5 +124,15 @@ final class Delivery {
         attempts = 0;
         failures = 0;
         return true;
+    }
+
+    private boolean isExhausted(EventRecord record, Outcome outcome) {
+        int limit = context.options().maxAttempts;
+        if (limit > 0) {
+            return attempts >= limit;
+        }
+        // A server may close the connection instead of sending 413.
+        boolean isOversize = outcome.isTooLarge() || record.json().length > Endpoint.BODY_BYTES_MAX;
+        return isOversize && attempts >= OVERSIZE_ATTEMPTS;
     }
 }

@@ -6,4 +6,4 @@ package io.helenus.tools.command.trigger;
 /// @param micros the change time
 /// @param json in UTF-8
 @SuppressWarnings("ArrayRecordComponent")
-record EventRecord(String id, long micros, byte[] json) {}
+public record EventRecord(String id, long micros, byte[] json) {}

@@ -1,31 +1,65 @@
 package io.helenus.tools.command.trigger;
 
-import io.helenus.engine.dynamodb.api.ApiException;
-import io.helenus.engine.dynamodb.api.JsonTree;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.function.IntPredicate;
-import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
+import java.util.Set;
+import java.util.TreeMap;
+import software.amazon.event.ruler.JsonRuleCompiler;
+import software.amazon.event.ruler.Machine;
+import software.amazon.event.ruler.MatchType;
+import software.amazon.event.ruler.Patterns;
+import software.amazon.event.ruler.ValuePatterns;
 
-/// A filter pattern of Lambda's event source mappings. Immutable.
+/// A filter pattern of Lambda's event source mappings, matched by Event Ruler, the library behind EventBridge. Any thread.
 final class FilterPattern {
-    /// Stands for JSON's null, so that it differs from a missing member.
-    private static final Object NULL = new Object();
+    private static final String RULE = "filter";
 
-    private final Predicate<Map<?, ?>> root;
+    /// One for each combination of the branches of `$or`, with the alternatives of each dotted path.
+    private final List<Map<String, List<Patterns>>> rules;
+
+    private final Machine machine = Machine.builder().build();
+
+    /// The paths that have the operator `numeric`.
+    private final Set<String> numericPaths = new HashSet<>();
 
     /// @throws IllegalArgumentException that says what is wrong
     FilterPattern(String text) {
         try {
-            root = object(JsonTree.parse(text.getBytes(StandardCharsets.UTF_8)));
-        } catch (ApiException e) {
-            throw new IllegalArgumentException("a pattern must be a JSON object", e);
+            findNumericPaths("", RecordJson.parse(text.getBytes(StandardCharsets.UTF_8)));
+            // With overriding, all but the last condition on a path would be ignored.
+            rules = JsonRuleCompiler.compile(text, false);
+        } catch (JsonProcessingException e) {
+            throw new IllegalArgumentException(e.getOriginalMessage(), e);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
+        rules.forEach(rule -> machine.addPatternRule(RULE, rule));
+    }
+
+    private void findNumericPaths(String path, JsonNode pattern) {
+        if (pattern.isArray()) {
+            pattern.forEach(each -> findNumericPaths(path, each));
+        }
+        for (Map.Entry<String, JsonNode> member : pattern.properties()) {
+            String name = member.getKey();
+            if (name.equals("numeric") && member.getValue().path(1).isNumber()) {
+                numericPaths.add(path);
+            }
+            findNumericPaths(name.equals("$or") ? path : child(path, name), member.getValue());
+        }
+    }
+
+    private static String child(String path, String name) {
+        return path.isEmpty() ? name : path + "." + name;
     }
 
     /// Whether a record matches one of the patterns, or there are none.
@@ -33,161 +67,97 @@ final class FilterPattern {
         if (patterns.isEmpty()) {
             return true;
         }
+        JsonNode record = RecordJson.of(json);
+        return patterns.stream().anyMatch(pattern -> pattern.matches(record));
+    }
+
+    private boolean matches(JsonNode record) {
+        JsonNode event = numericPaths.isEmpty() ? record : withDoubles("", record);
+        return !machine.rulesForJSONEvent(event).isEmpty();
+    }
+
+    /// Event Ruler compares only JSON numbers that a double holds exactly. That would drop DynamoDB's numbers, which are strings, and
+    /// large `bigint` values. So a value that `numeric` tests becomes an array of itself and the nearest double.
+    private JsonNode withDoubles(String path, JsonNode value) {
+        if (value instanceof ObjectNode members) {
+            ObjectNode copy = members.objectNode();
+            members.forEachEntry(
+                    (name, each) -> copy.set(name, withDoubles(child(path, name), each)));
+            return copy;
+        }
+        if (value instanceof ArrayNode elements) {
+            ArrayNode copy = elements.arrayNode();
+            elements.forEach(each -> copy.add(withDoubles(path, each)));
+            return copy;
+        }
+        if (!numericPaths.contains(path) || !(value.isNumber() || isItemNumber(path))) {
+            return value;
+        }
         try {
-            Map<String, Object> record = JsonTree.parse(json);
-            return patterns.stream().anyMatch(pattern -> pattern.root.test(record));
-        } catch (ApiException _) {
-            return true; // a CQL value beyond the parser's limits; dropping it could lose a match
+            double nearest = new BigDecimal(value.asText()).doubleValue();
+            return RecordJson.array()
+                    .add(value)
+                    .add(Math.clamp(nearest, -Double.MAX_VALUE, Double.MAX_VALUE));
+        } catch (NumberFormatException _) {
+            return value; // a CQL column that is named like DynamoDB's type
         }
     }
 
-    private static Predicate<Map<?, ?>> object(@Nullable Object pattern) {
-        if (!(pattern instanceof Map<?, ?> members) || members.isEmpty()) {
-            throw new IllegalArgumentException(
-                    "expected an object with at least one member, found " + pattern);
-        }
-        List<Predicate<Map<?, ?>>> all = new ArrayList<>();
-        members.forEach((name, value) -> all.add(member(String.valueOf(name), value)));
-        return record -> all.stream().allMatch(each -> each.test(record));
+    private static boolean isItemNumber(String path) {
+        return path.endsWith(".N") || path.endsWith(".NS");
     }
 
-    private static Predicate<Map<?, ?>> member(String name, @Nullable Object pattern) {
-        if (pattern instanceof Map<?, ?>) {
-            Predicate<Map<?, ?>> nested = object(pattern);
-            return record -> {
-                List<Object> objects =
-                        values(record, name).stream().filter(Map.class::isInstance).toList();
-                return objects.isEmpty()
-                        ? nested.test(Map.of()) // for `exists: false`
-                        : objects.stream().anyMatch(each -> nested.test((Map<?, ?>) each));
-            };
-        }
-        if (!(pattern instanceof List<?> list) || list.isEmpty()) {
-            throw new IllegalArgumentException(
-                    "'%s' must have an object or a non-empty array, found %s"
-                            .formatted(name, pattern));
-        }
-        if (name.equals("$or")) {
-            List<Predicate<Map<?, ?>>> options = list.stream().map(FilterPattern::object).toList();
-            return record -> options.stream().anyMatch(each -> each.test(record));
-        }
-        List<Predicate<List<Object>>> rules = list.stream().map(rule -> rule(name, rule)).toList();
-        return record -> {
-            List<Object> leaves =
-                    values(record, name).stream().filter(each -> !(each instanceof Map)).toList();
-            return rules.stream().anyMatch(rule -> rule.test(leaves));
-        };
-    }
-
-    /// The value of a member, or the elements of its arrays; none if it is missing.
-    private static List<Object> values(Map<?, ?> record, String name) {
-        List<Object> values = new ArrayList<>();
-        if (record.containsKey(name)) {
-            flatten(record.get(name), values);
-        }
-        return values;
-    }
-
-    private static void flatten(@Nullable Object value, List<Object> out) {
-        if (value instanceof List<?> elements) {
-            elements.forEach(element -> flatten(element, out));
-        } else {
-            out.add(value == null ? NULL : value);
+    /// @throws IllegalArgumentException if no record of this shape can meet one of the conditions
+    void requireSatisfiable(RecordShape shape) {
+        for (Map<String, List<Patterns>> rule : rules) {
+            new TreeMap<>(rule)
+                    .forEach((path, alternatives) -> {
+                        if (alternatives.stream()
+                                .noneMatch(each -> each.type() == MatchType.ABSENT)) {
+                            requireSatisfiable(path, alternatives, shape.valuesAt(path));
+                        }
+                    });
         }
     }
 
-    private static Predicate<List<Object>> rule(String name, @Nullable Object rule) {
-        if (rule instanceof Map<?, ?> map
-                && map.size() == 1
-                && map.get("exists") instanceof Boolean exists) {
-            return leaves -> leaves.isEmpty() != exists;
-        }
-        Predicate<Object> test = test(name, rule);
-        return leaves -> leaves.stream().anyMatch(test);
-    }
-
-    private static Predicate<Object> test(String name, @Nullable Object rule) {
-        return switch (rule) {
-            case null -> NULL::equals;
-            case BigDecimal number ->
-                    value -> value instanceof BigDecimal other && number.compareTo(other) == 0;
-            case String _, Boolean _ -> rule::equals;
-            case Map<?, ?> map when map.size() == 1 -> {
-                Map.Entry<?, ?> only = map.entrySet().iterator().next();
-                yield operator(name, String.valueOf(only.getKey()), only.getValue());
-            }
-            default ->
-                    throw new IllegalArgumentException(
-                            "'%s' has %s, which is neither a value nor one operator"
-                                    .formatted(name, rule));
-        };
-    }
-
-    private static Predicate<Object> operator(
-            String name, String operator, @Nullable Object operand) {
-        return switch (operand) {
-            case String text when operator.equals("prefix") ->
-                    value -> value instanceof String s && s.startsWith(text);
-            case String text when operator.equals("suffix") ->
-                    value -> value instanceof String s && s.endsWith(text);
-            case String text when operator.equals("equals-ignore-case") ->
-                    value -> value instanceof String s && s.equalsIgnoreCase(text);
-            case List<?> terms
-                    when operator.equals("numeric") && (terms.size() == 2 || terms.size() == 4) ->
-                    numeric(name, terms);
-            case null, default -> {
-                if (!operator.equals("anything-but")) {
-                    throw new IllegalArgumentException(
-                            ("'%s' has the operator '%s' with %s; valid are prefix, suffix and equals-ignore-case with a string,"
-                                            + " exists with a boolean, numeric with one or two comparisons, and anything-but")
-                                    .formatted(name, operator, operand));
-                }
-                List<?> operands =
-                        operand instanceof List<?> list ? list : Collections.singletonList(operand);
-                List<Predicate<Object>> excluded =
-                        operands.stream().map(each -> test(name, each)).toList();
-                yield value -> excluded.stream().noneMatch(each -> each.test(value));
-            }
-        };
-    }
-
-    /// DynamoDB's numbers are strings, under the names `N` and `NS`.
-    private static Predicate<Object> numeric(String name, List<?> terms) {
-        Predicate<BigDecimal> first = comparison(terms.get(0), terms.get(1));
-        Predicate<BigDecimal> range =
-                terms.size() == 2 ? first : first.and(comparison(terms.get(2), terms.get(3)));
-        boolean isTyped = name.equals("N") || name.equals("NS");
-        return value -> {
-            try {
-                return value instanceof BigDecimal number
-                        ? range.test(number)
-                        : isTyped
-                                && value instanceof String text
-                                && range.test(new BigDecimal(text));
-            } catch (NumberFormatException _) {
-                return false; // a CQL column with such a name
-            }
-        };
-    }
-
-    private static Predicate<BigDecimal> comparison(
-            @Nullable Object operator, @Nullable Object operand) {
-        IntPredicate accepts =
-                switch (String.valueOf(operator)) {
-                    case "=" -> order -> order == 0;
-                    case "<" -> order -> order < 0;
-                    case "<=" -> order -> order <= 0;
-                    case ">" -> order -> order > 0;
-                    case ">=" -> order -> order >= 0;
-                    default ->
-                            throw new IllegalArgumentException(
-                                    "numeric has '%s', expected =, <, <=, > or >="
-                                            .formatted(operator));
+    private void requireSatisfiable(
+            String path, List<Patterns> alternatives, RecordShape.Values values) {
+        String obstacle =
+                switch (values) {
+                    case RecordShape.Any _ -> null;
+                    case RecordShape.Missing(String reason) -> reason;
+                    case RecordShape.Text _ ->
+                            alternatives.stream().anyMatch(each -> canMatchText(path, each))
+                                    ? null
+                                    : "its values are strings";
+                    case RecordShape.OneOf(List<String> literals) ->
+                            matchesOneOf(alternatives, literals)
+                                    ? null
+                                    : "it can only be " + String.join(" or ", literals);
                 };
-        if (!(operand instanceof BigDecimal bound)) {
+        if (obstacle != null) {
             throw new IllegalArgumentException(
-                    "numeric has '%s', expected a number".formatted(operand));
+                    "the condition on '%s' matches no record, because %s"
+                            .formatted(path, obstacle));
         }
-        return value -> accepts.test(value.compareTo(bound));
+    }
+
+    /// An IP address and `cidr` are ranges, too.
+    private boolean canMatchText(String path, Patterns alternative) {
+        boolean isNumeric = numericPaths.contains(path);
+        return switch (alternative.type()) {
+            case EXACT -> ((ValuePatterns) alternative).pattern().startsWith("\"");
+            case NUMERIC_EQ -> isNumeric && isItemNumber(path);
+            case NUMERIC_RANGE -> !isNumeric || isItemNumber(path);
+            default -> true;
+        };
+    }
+
+    private static boolean matchesOneOf(List<Patterns> alternatives, List<String> literals) {
+        Machine single = Machine.builder().build();
+        single.addPatternRule(RULE, Map.of("value", alternatives));
+        String event = "{\"value\": [%s]}".formatted(String.join(",", literals));
+        return !single.rulesForJSONEvent(RecordJson.of(event.getBytes(StandardCharsets.UTF_8)))
+                .isEmpty();
     }
 }

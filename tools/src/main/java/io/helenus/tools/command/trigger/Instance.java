@@ -26,6 +26,7 @@ final class Instance {
     private record Held(Lease lease, Thread worker) {}
 
     private final TriggerContext context;
+    private final TriggerEnvironment environment;
     private final Trigger trigger;
     private final StateTables state;
     private final String name;
@@ -39,6 +40,7 @@ final class Instance {
     Instance(TriggerContext context, String name) {
         this.context = context;
         this.name = name;
+        environment = context.environment();
         trigger = context.trigger();
         state = context.state();
         leaseSeconds = context.options().leaseSeconds;
@@ -95,7 +97,7 @@ final class Instance {
     /// Stores all checkpoints, renews the leases of running workers, and releases the others.
     private void renew() throws InterruptedException {
         record Renewal(boolean isRelease, CompletionStage<AsyncResultSet> response) {}
-        long requested = System.nanoTime();
+        long requested = environment.nanos();
         Map<Integer, Renewal> renewals = new TreeMap<>();
         held.forEach((shard, each) -> {
             boolean isRelease = !each.worker.isAlive();
@@ -155,7 +157,10 @@ final class Instance {
 
     private void acquire(ShardRow row) throws InterruptedException {
         int shard = row.number();
-        long requested = System.nanoTime();
+        if (row.checkpoint().equals(trigger.start())) {
+            state.initialize(trigger, shard);
+        }
+        long requested = environment.nanos();
         if (!Retries.await(state.lease(trigger, shard, row.owner(), name, leaseSeconds, null))
                 .wasApplied()) {
             return;
@@ -163,28 +168,32 @@ final class Instance {
         // Read again, because another instance may have held the shard since the row was read.
         Lease lease =
                 new Lease(
-                        leaseSeconds, requested, state.shards(trigger).get(shard - 1).checkpoint());
+                        environment.nanoClock(),
+                        leaseSeconds,
+                        requested,
+                        state.shards(trigger).get(shard - 1).checkpoint());
         context.log("shard %s: acquired".formatted(shard));
-        Thread worker =
-                Thread.ofVirtual()
-                        .name("trigger-shard-" + shard)
-                        .uncaughtExceptionHandler((_, e) -> failure.compareAndSet(null, e))
-                        .start(() -> {
-                            try {
-                                new ShardWorker(context, shard, lease).run();
-                            } catch (InterruptedException _) {
-                                // stopped; the next round releases the shard
-                            }
-                        });
+        Thread worker = environment.threads().newThread(() -> work(shard, lease));
+        worker.setName("trigger-shard-" + shard);
+        worker.setUncaughtExceptionHandler((_, e) -> failure.compareAndSet(null, e));
+        worker.start();
         held.put(shard, new Held(lease, worker));
+    }
+
+    private void work(int shard, Lease lease) {
+        try {
+            new ShardWorker(context, shard, lease).run();
+        } catch (InterruptedException _) {
+            // stopped; the next round releases the shard
+        }
     }
 
     /// A shard whose request is still in flight keeps its lease until that expires.
     private void stop() throws InterruptedException {
         held.values().forEach(each -> each.worker.interrupt());
-        long deadline = System.nanoTime() + SHUTDOWN_WAIT.toNanos();
+        long deadline = environment.nanos() + SHUTDOWN_WAIT.toNanos();
         for (Held each : held.values()) {
-            boolean _ = each.worker.join(Duration.ofNanos(deadline - System.nanoTime()));
+            boolean _ = each.worker.join(Duration.ofNanos(deadline - environment.nanos()));
         }
         try {
             renew();

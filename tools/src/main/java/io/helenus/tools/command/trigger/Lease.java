@@ -2,15 +2,18 @@ package io.helenus.tools.command.trigger;
 
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 /// What an instance and the worker of a shard share: how long the worker may send, and how far it has come.
 final class Lease {
+    private final LongSupplier nanoClock;
     private final long validNanos;
     private long deadlineNanos;
     private Checkpoint checkpoint;
 
     /// @param requestedNanos when the request that acquired the lease was sent
-    Lease(int seconds, long requestedNanos, Checkpoint checkpoint) {
+    Lease(LongSupplier nanoClock, int seconds, long requestedNanos, Checkpoint checkpoint) {
+        this.nanoClock = nanoClock;
         // A TTL can end up to a second early. The rest of the margin is for the nodes' clocks.
         validNanos = Duration.ofSeconds(seconds - 1L).toNanos() * 4 / 5;
         deadlineNanos = requestedNanos + validNanos;
@@ -27,7 +30,7 @@ final class Lease {
         if (Thread.interrupted()) {
             throw new InterruptedException();
         }
-        while (System.nanoTime() - deadlineNanos >= 0) {
+        while (nanoClock.getAsLong() - deadlineNanos >= 0) {
             TimeUnit.NANOSECONDS.timedWait(this, validNanos);
         }
     }

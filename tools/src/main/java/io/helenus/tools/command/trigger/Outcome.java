@@ -14,8 +14,8 @@ import java.util.Set;
 /// @param done the number of records at the start of the batch that have succeeded
 /// @param reason for the log. It has none of the response's text, which may echo a secret or an item, except an error's type
 /// @param detail the handler's error message, for a dead letter; may be empty
-record Outcome(Kind kind, int done, String reason, String detail) {
-    enum Kind {
+public record Outcome(Kind kind, int done, String reason, String detail) {
+    public enum Kind {
         SUCCESS,
         /// The handler has named the first record that failed.
         RECORD_FAILED,
@@ -29,31 +29,38 @@ record Outcome(Kind kind, int done, String reason, String detail) {
     private static final Set<Integer> UNAVAILABLE =
             Set.of(401, 403, 404, 405, 407, 408, 410, 415, 429, 501, 502, 503, 504);
 
+    private static final String TOO_LARGE = "HTTP 413";
     private static final int DETAIL_CHARS_MAX = 1000;
 
-    static Outcome unavailable(String reason) {
+    public static Outcome unavailable(String reason) {
         return new Outcome(Kind.UNAVAILABLE, 0, reason, "");
     }
 
-    static Outcome failed(String reason) {
+    public static Outcome failed(String reason) {
         return new Outcome(Kind.BATCH_FAILED, 0, reason, "");
     }
 
     /// Lambda and its runtime interface emulator report a function's error with the status 200: in a header, in an error object,
-    /// or for a timeout in plain text. So only a response that is understood is a success.
+    /// or for a timeout in plain text. So only a response that is understood is a success. If the function's process ends,
+    /// the emulator sends an error object with the status 502.
     ///
     /// @param hasErrorHeader whether the response has `X-Amz-Function-Error`
-    static Outcome of(int status, boolean hasErrorHeader, byte[] body, List<EventRecord> batch) {
+    public static Outcome of(
+            int status, boolean hasErrorHeader, byte[] body, List<EventRecord> batch) {
         String http = "HTTP " + status;
-        if (status / 100 == 3 || UNAVAILABLE.contains(status)) {
-            return unavailable(http);
-        }
         Map<String, Object> members = Map.of();
         boolean isUnderstood = true;
         try {
             members = JsonTree.parse(body);
         } catch (ApiException _) {
             isUnderstood = isPlainSuccess(new String(body, StandardCharsets.UTF_8).strip());
+        }
+        boolean hasCrashed = status == 502 && (hasErrorHeader || members.get("errorType") != null);
+        if (!hasCrashed && (status / 100 == 3 || UNAVAILABLE.contains(status))) {
+            return unavailable(http);
+        }
+        if (status == 413) {
+            return failed(TOO_LARGE);
         }
         if (hasErrorHeader
                 || members.get("errorType") != null
@@ -81,6 +88,11 @@ record Outcome(Kind kind, int done, String reason, String detail) {
             case List<?> failures -> ofFailures(failures, batch);
             default -> failed("batchItemFailures is not an array");
         };
+    }
+
+    /// Whether the endpoint has refused the request for its size.
+    boolean isTooLarge() {
+        return reason.equals(TOO_LARGE);
     }
 
     private static boolean isPlainSuccess(String body) {

@@ -1,80 +1,65 @@
 package io.helenus.tools.command.trigger;
 
+import io.helenus.tools.command.trigger.ShardReader.Barrier;
+import io.helenus.tools.command.trigger.ShardReader.Change;
+import io.helenus.tools.command.trigger.ShardReader.Entry;
 import io.helenus.tools.command.trigger.StateTables.ShardRow;
 import io.helenus.tools.command.trigger.TriggerMetrics.Fate;
-import io.helenus.tools.lib.feed.ChangeEvent;
-import io.helenus.tools.lib.feed.FeedClient;
-import io.helenus.tools.lib.feed.FeedCursor;
-import io.helenus.tools.lib.feed.FeedCursor.Status;
-import io.helenus.tools.lib.feed.Progress;
+import io.helenus.tools.lib.cli.CommandFailure;
 import io.helenus.tools.lib.feed.Shard;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Predicate;
 
-/// Reads one shard, and delivers its records in batches. It holds at most a batch and a page. One thread, until it is interrupted.
-final class ShardWorker implements FeedCursor.Sink {
+/// Delivers the records of one shard in batches. It holds at most a batch and a page. One thread, until it is interrupted.
+final class ShardWorker {
     /// For the members around the records.
     private static final int BATCH_BYTES_MAX = Endpoint.BODY_BYTES_MAX - 100;
 
-    /// A record that is not done.
-    ///
-    /// @param checkpoint precedes all changes of its microsecond
-    private record Pending(
-            EventRecord record, Checkpoint checkpoint, boolean isTruncation, long readNanos) {}
+    /// An entry that is not done.
+    private record Pending(Entry entry, long readNanos) {
+        long bytes() {
+            return entry instanceof Change change ? change.record().json().length + 1 : 0;
+        }
+    }
 
     private final TriggerContext context;
     private final TriggerOptions options;
     private final int shard;
     private final Lease lease;
-    private final Checkpoint start;
-    private final FeedCursor cursor;
-    private final RecordFormat format;
+    private final ShardReader reader;
     private final Delivery delivery;
     private final Deque<Pending> pending = new ArrayDeque<>();
     private long pendingBytes;
-
-    // The page that is being read.
-    private final List<ChangeEvent> events = new ArrayList<>();
-    private long heartbeatMicros;
-
-    /// The checkpoint once no record is pending. More changes of its microsecond may follow.
-    private Checkpoint read;
-
-    /// After the last change that was read.
-    private @Nullable String position;
 
     ShardWorker(TriggerContext context, int shard, Lease lease) throws InterruptedException {
         this.context = context;
         this.shard = shard;
         this.lease = lease;
         options = context.options();
-        start = lease.checkpoint();
-        read = start;
-        position = start.position();
         Consumer<String> log = message -> context.log("shard %s: %s".formatted(shard, message));
-        Shard range = new Shard(shard, context.trigger().shards());
-        FeedClient feed = context.source().feed(range);
-        cursor = FeedCursor.since(feed, start.since(), false);
-        format = context.source().format(context.trigger(), feed, log);
+        reader = context.source().reader(context.trigger(), shard, lease.checkpoint());
         delivery = new Delivery(context, shard, lease, log);
     }
 
     void run() throws InterruptedException {
+        requireRetained();
         long windowNanos = TimeUnit.MILLISECONDS.toNanos(options.batchWindowMillis);
         while (true) {
-            boolean isCaughtUp = readPage() == Status.CAUGHT_UP;
-            boolean isIdle = isCaughtUp;
+            reader.nextPage().forEach(this::add);
+            boolean isIdle = reader.isCaughtUp();
             publish();
             while (!pending.isEmpty()
                     && (pending.size() >= options.batchSize
                             || pendingBytes >= BATCH_BYTES_MAX
-                            || (isCaughtUp
-                                    && System.nanoTime() - pending.getFirst().readNanos
+                            || (reader.isCaughtUp()
+                                    && context.environment().nanos() - pending.getFirst().readNanos
                                             >= windowNanos))) {
                 deliver();
                 isIdle = false;
@@ -85,74 +70,37 @@ final class ShardWorker implements FeedCursor.Sink {
         }
     }
 
-    @Override
-    public void event(ChangeEvent event) {
-        events.add(event);
+    /// Ends the trigger if changes that the shard has not read may have expired. The feed cannot notice that by itself while a record
+    /// is retried, nor for a shard that still starts at the oldest change.
+    private void requireRetained() throws InterruptedException {
+        Checkpoint read = reader.checkpoint();
+        context.source()
+                .requireRetained(
+                        new Checkpoint(read.position(), context.trigger().reachedMicros(read)));
     }
 
-    @Override
-    public void heartbeat(long micros) {
-        heartbeatMicros = micros;
-    }
-
-    private Status readPage() throws InterruptedException {
-        heartbeatMicros = Long.MIN_VALUE;
-        Status status = cursor.next(this, Long.MAX_VALUE);
-        if (!events.isEmpty()) {
-            format.beginPage();
-        }
-        for (int from = 0, i = 0; i < events.size(); i++) {
-            if (events.get(i).endsChange()) {
-                add(events.subList(from, i + 1));
-                from = i + 1;
-            }
-        }
-        events.clear();
-        Progress progress = cursor.progress();
-        // A heartbeat with the time of the last change may come from a node that has not seen the
-        // end of that microsecond.
-        if (progress != null && heartbeatMicros > read.micros()) {
-            position = progress.position();
-            read = new Checkpoint(position, heartbeatMicros + 1);
-        }
-        return status;
-    }
-
-    private void add(List<ChangeEvent> change) {
-        ChangeEvent last = change.getLast();
-        if (start.position() == null && last.micros() < start.micros()) {
-            return; // SINCE has only milliseconds
-        }
-        if (last.micros() != read.micros()) {
-            read = new Checkpoint(position, last.micros());
-        }
-        position = last.last().position();
-        if (last.isLoad() && shard != 1) {
+    private void add(Entry entry) {
+        if (entry instanceof Change change
+                && !FilterPattern.admits(options.filters, change.record().json())) {
+            context.metrics().count(Fate.FILTERED, 1);
             return;
         }
-        for (EventRecord record : format.records(change)) {
-            if (FilterPattern.admits(options.filters, record.json())) {
-                pending.add(new Pending(record, read, last.isTruncation(), System.nanoTime()));
-                pendingBytes += record.json().length + 1;
-            } else {
-                context.metrics().count(Fate.FILTERED, 1);
-            }
-        }
+        pending.add(new Pending(entry, context.environment().nanos()));
+        pendingBytes += pending.getLast().bytes();
     }
 
     private void deliver() throws InterruptedException {
-        Pending first = pending.getFirst();
-        int done;
-        if (first.isTruncation) {
-            awaitOtherShards(first.record.micros());
-            done = shard == 1 ? delivery.send(List.of(first.record)) : 1;
-        } else {
-            done = delivery.send(batch());
-        }
+        int done =
+                pending.getFirst().entry instanceof Barrier barrier
+                        ? pass(barrier)
+                        : delivery.send(batch());
         for (int i = 0; i < done; i++) {
-            pendingBytes -= pending.removeFirst().record.json().length + 1;
+            pendingBytes -= pending.removeFirst().bytes();
         }
         publish();
+        if (done == 0) {
+            requireRetained();
+        }
     }
 
     /// At least one record, even if it is too large.
@@ -160,32 +108,60 @@ final class ShardWorker implements FeedCursor.Sink {
         List<EventRecord> batch = new ArrayList<>();
         long bytes = 0;
         for (Pending each : pending) {
-            bytes += each.record.json().length + 1;
-            if (batch.size() == delivery.recordsMax()
-                    || each.isTruncation
+            bytes += each.bytes();
+            if (!(each.entry instanceof Change change)
+                    || batch.size() == delivery.recordsMax()
                     || (bytes > BATCH_BYTES_MAX && !batch.isEmpty())) {
                 break;
             }
-            batch.add(each.record);
+            batch.add(change.record());
         }
         return batch;
     }
 
-    /// The barrier at a truncation; see the package.
-    private void awaitOtherShards(long micros) throws InterruptedException {
-        while (true) {
-            List<ShardRow> rows =
-                    context.retries().run(_ -> context.state().shards(context.trigger()));
-            if (shard == 1
-                    ? rows.stream().skip(1).allMatch(row -> row.checkpoint().micros() >= micros)
-                    : rows.getFirst().checkpoint().micros() > micros) {
-                return;
+    /// The first shard that has a barrier delivers it for all; see the package.
+    ///
+    /// @return 1 if the barrier is done, or else 0
+    private int pass(Barrier barrier) throws InterruptedException {
+        long micros = barrier.checkpoint().micros();
+        int first = firstShardWithBarrier(micros);
+        if (first != shard) {
+            awaitShards(row -> row.number() != first || row.checkpoint().micros() > micros);
+            return 1;
+        }
+        awaitShards(row -> row.number() == shard || row.checkpoint().micros() >= micros);
+        if (barrier.record() == null) {
+            throw new CommandFailure(
+                    ("table %s had a %s event, for which a stream has no record. All earlier changes are done. If the handler keeps"
+                                    + " a copy, build it again from a scan. Then run the command with --reset, and start it with --since %s")
+                            .formatted(
+                                    options.table,
+                                    barrier.operation(),
+                                    Instant.EPOCH.plus(micros + 1, ChronoUnit.MICROS)));
+        }
+        return delivery.sendBarrier(barrier.record());
+    }
+
+    private int firstShardWithBarrier(long micros) throws InterruptedException {
+        for (int other = 1; other < shard; other++) {
+            Shard range = new Shard(other, context.trigger().shards());
+            if (!context.source().barriers(range, micros, micros).isEmpty()) {
+                return other;
             }
+        }
+        return shard;
+    }
+
+    /// Waits until all stored rows meet a condition.
+    private void awaitShards(Predicate<ShardRow> isReady) throws InterruptedException {
+        while (!context.retries().run(_ -> context.state().shards(context.trigger())).stream()
+                .allMatch(isReady)) {
             Thread.sleep(options.pollMillis);
         }
     }
 
     private void publish() {
-        lease.advance(pending.isEmpty() ? read : pending.getFirst().checkpoint);
+        lease.advance(
+                pending.isEmpty() ? reader.checkpoint() : pending.getFirst().entry.checkpoint());
     }
 }

@@ -5,6 +5,7 @@ import com.datastax.oss.driver.api.core.DefaultConsistencyLevel;
 import com.datastax.oss.driver.api.core.cql.AsyncResultSet;
 import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
+import com.datastax.oss.driver.api.core.servererrors.InvalidQueryException;
 import io.helenus.cql.CqlWords;
 import io.helenus.tools.lib.cli.CommandFailure;
 import io.helenus.tools.lib.client.Retries;
@@ -37,11 +38,22 @@ final class StateTables {
 
     private static final int DEAD_LETTER_PAGE = 20;
 
+    /// Well below the default limits of a frame and a mutation.
+    private static final int DEAD_LETTER_BYTES_MAX = 2_000_000;
+
     /// @param owner null if no instance holds the lease
     record ShardRow(int number, @Nullable String owner, Checkpoint checkpoint) {}
 
     /// @param key distinguishes the records of one microsecond, in the order of their shard
-    record DeadLetter(String key, String table, @Nullable UUID tableId, EventRecord record) {}
+    record DeadLetter(String key, String table, @Nullable UUID tableId, EventRecord record) {
+        DeadLetter withoutJson() {
+            return new DeadLetter(
+                    key,
+                    table,
+                    tableId,
+                    new EventRecord(record.id(), record.micros(), new byte[0]));
+        }
+    }
 
     private final CqlSession session;
     private final String keyspace;
@@ -183,7 +195,19 @@ final class StateTables {
         return new Checkpoint(row.getString("position"), row.getLong("micros"));
     }
 
-    /// Sets a shard's owner for some seconds, if it is as expected.
+    /// Stores the trigger's start for a shard that has no checkpoint, so that [#lease] can compare with it.
+    void initialize(Trigger trigger, int shard) throws InterruptedException {
+        var _ =
+                run(
+                        "UPDATE @.trigger_shards SET position = ?, micros = ? WHERE id = ? AND shard = ? IF micros = null",
+                        trigger.start().position(),
+                        trigger.start().micros(),
+                        trigger.id(),
+                        shard);
+    }
+
+    /// Sets a shard's owner for some seconds, if it is as expected. A request that arrives late cannot move the checkpoint back, which
+    /// could repeat a truncation after later changes of other shards.
     ///
     /// @param owner null releases the shard
     /// @param checkpoint null keeps the stored one
@@ -200,7 +224,7 @@ final class StateTables {
             return start(own, seconds, owner, trigger.id(), shard, expected);
         }
         return start(
-                "BEGIN BATCH %s; UPDATE @.trigger_shards SET position = ?, micros = ? WHERE id = ? AND shard = ?; APPLY BATCH"
+                "BEGIN BATCH %s; UPDATE @.trigger_shards SET position = ?, micros = ? WHERE id = ? AND shard = ? IF micros <= ?; APPLY BATCH"
                         .formatted(own),
                 seconds,
                 owner,
@@ -210,11 +234,32 @@ final class StateTables {
                 checkpoint.position(),
                 checkpoint.micros(),
                 trigger.id(),
-                shard);
+                shard,
+                checkpoint.micros());
+    }
+
+    /// Stores only the key of a large record. A redrive takes the record from the feed.
+    void addDeadLetter(Trigger trigger, int shard, EventRecord record, String error)
+            throws InterruptedException {
+        if (record.json().length <= DEAD_LETTER_BYTES_MAX) {
+            try {
+                addDeadLetter(
+                        trigger,
+                        shard,
+                        record,
+                        new String(record.json(), StandardCharsets.UTF_8),
+                        error);
+                return;
+            } catch (InvalidQueryException _) {
+                // The cluster has a lower limit. Any other cause fails the next statement, too.
+            }
+        }
+        addDeadLetter(trigger, shard, record, RecordJson.summary(record.json()), error);
     }
 
     /// Sequence numbers of different shards can be equal, so the key also has the shard.
-    void addDeadLetter(Trigger trigger, int shard, EventRecord record, String error)
+    private void addDeadLetter(
+            Trigger trigger, int shard, EventRecord record, String json, String error)
             throws InterruptedException {
         var _ =
                 run(
@@ -225,7 +270,7 @@ final class StateTables {
                         record.id() + "/" + shard,
                         trigger.table(),
                         trigger.tableId(),
-                        new String(record.json(), StandardCharsets.UTF_8),
+                        json,
                         error);
     }
 

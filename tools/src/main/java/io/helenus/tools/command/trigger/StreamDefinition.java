@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +31,8 @@ import org.jspecify.annotations.Nullable;
 /// @param keys the attribute names of the partition key and of any sort key
 record StreamDefinition(String table, List<String> keys, ItemStream stream) {
     /// The streams that have records, newest first. Any thread.
-    record Reader(CqlSession session, Retries retries, TableName name) {
+    record Reader(
+            CqlSession session, Retries retries, TriggerEnvironment environment, TableName name) {
         /// @return null for a CQL table
         @Nullable List<StreamDefinition> all() throws InterruptedException {
             String ddl =
@@ -54,8 +54,7 @@ record StreamDefinition(String table, List<String> keys, ItemStream stream) {
                             .flatMap(key -> Stream.ofNullable(option.get(key)))
                             .toList();
             TableOptions options = TableOptions.DEFAULT.withChangeFeed(feed()).withDynamodb(option);
-            long now = TimeUnit.MILLISECONDS.toMicros(System.currentTimeMillis());
-            return ItemStream.retained(options, now).stream()
+            return ItemStream.retained(options, environment.micros()).stream()
                     .filter(stream -> stream.shards() > 0)
                     .map(stream -> new StreamDefinition(option.apiName(name.name()), keys, stream))
                     .toList();

@@ -29,7 +29,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// The records of a DynamoDB table, as Lambda passes them to a function: one for each item that a change has modified.
@@ -47,17 +46,14 @@ final class StreamRecords implements RecordFormat {
     private final StreamDefinition.Reader reader;
     private final Trigger trigger;
     private final String region;
-    private final Consumer<String> log;
     private StreamDefinition definition;
     private SequenceNumber next = new SequenceNumber(0, 0);
 
-    StreamRecords(
-            StreamDefinition.Reader reader, Trigger trigger, String region, Consumer<String> log)
+    StreamRecords(StreamDefinition.Reader reader, Trigger trigger, String region)
             throws InterruptedException {
         this.reader = reader;
         this.trigger = trigger;
         this.region = region;
-        this.log = log;
         definition = reader.of(trigger);
     }
 
@@ -68,17 +64,16 @@ final class StreamRecords implements RecordFormat {
     }
 
     @Override
+    public boolean covers(long micros) {
+        ItemStream stream = definition.stream();
+        return micros > stream.afterMicros() && micros <= stream.endMicros();
+    }
+
+    @Override
     public List<EventRecord> records(List<ChangeEvent> change) {
         ChangeEvent first = change.getFirst();
         long micros = first.micros();
-        ItemStream stream = definition.stream();
-        if (micros <= stream.afterMicros() || micros > stream.endMicros()) {
-            return List.of();
-        }
         if (first.isTruncation() || first.isLoad()) {
-            log.accept(
-                    "table %s had a %s event, for which a stream has no records; a copy must scan the table again"
-                            .formatted(definition.table(), first.operation()));
             return List.of();
         }
         Map<List<ByteBuffer>, ChangeEvent> writes = new LinkedHashMap<>();

@@ -8,23 +8,26 @@ import io.helenus.tools.lib.cli.TableOption;
 import io.helenus.tools.lib.client.Retries;
 import io.helenus.tools.lib.feed.FeedClient;
 import io.helenus.tools.lib.feed.FeedCursor;
+import io.helenus.tools.lib.feed.FeedTable;
 import io.helenus.tools.lib.feed.Shard;
 import io.helenus.tools.lib.feed.TableName;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 
-/// The table whose changes are delivered. Binds a trigger to it, and opens the feed and the format of each shard. Any thread.
+/// The table whose changes are delivered. Binds a trigger to it, and opens the reader of each shard. Any thread.
 final class TableSource {
     private static final int PAGE_ROWS = 2000;
+    private static final long END_POLL_MILLIS = 100;
 
     private final CqlSession session;
     private final Retries retries;
+    private final TriggerEnvironment environment;
     private final TableName name;
     private final String region;
+    private final FeedTable table;
     private final UUID tableId;
     private final StreamDefinition.Reader streams;
     private final boolean hasItems;
@@ -33,14 +36,21 @@ final class TableSource {
     private final long streamAfterMicros;
 
     /// @param region for the records of a stream
-    TableSource(CqlSession session, Retries retries, TableOption table, String region)
+    TableSource(
+            CqlSession session,
+            Retries retries,
+            TriggerEnvironment environment,
+            TableOption given,
+            String region)
             throws InterruptedException {
         this.session = session;
         this.retries = retries;
         this.region = region;
-        name = new TableName(table.keyspace(), table.name(), table.toString());
-        tableId = client(Shard.WHOLE).table().id();
-        streams = new StreamDefinition.Reader(session, retries, name);
+        this.environment = environment;
+        name = new TableName(given.keyspace(), given.name(), given.toString());
+        table = client(Shard.WHOLE, PAGE_ROWS).table();
+        tableId = table.id();
+        streams = new StreamDefinition.Reader(session, retries, environment, name);
         List<StreamDefinition> all = streams.all();
         if (all != null && all.isEmpty()) {
             throw new CommandFailure(
@@ -68,40 +78,102 @@ final class TableSource {
                     "--shards is %s, but trigger %s has %s; only a --reset changes that"
                             .formatted(options.shards, trigger.name(), trigger.shards()));
         }
+        checkFilters(trigger, options);
         return trigger;
     }
 
     private Trigger create(StateTables state, TriggerOptions options) throws InterruptedException {
-        FeedClient probe =
-                new FeedClient(
-                        session, retries, name, Shard.WHOLE, DefaultConsistencyLevel.QUORUM, 1);
         String position =
-                options.since.equals(TriggerOptions.NOW) ? probe.present().position() : null;
-        Checkpoint start = new Checkpoint(position, options.sinceMicros());
-        // Stores nothing if the table has no feed, the role may not read it, or the start has
-        // expired.
-        var _ = FeedCursor.since(probe, start.since(), false).next(_ -> {}, Long.MAX_VALUE);
-        Trigger wanted =
-                new Trigger(
-                        options.name,
-                        UUID.randomUUID(),
-                        name.toString(),
-                        tableId,
-                        streamAfterMicros,
-                        Objects.requireNonNullElse(options.shards, TriggerOptions.SHARDS_DEFAULT),
-                        start,
-                        TimeUnit.MILLISECONDS.toMicros(System.currentTimeMillis()));
+                options.since.equals(TriggerOptions.NOW)
+                        ? feed(Shard.WHOLE, PAGE_ROWS).present().position()
+                        : null;
+        Checkpoint start =
+                new Checkpoint(position, options.sinceMicros(environment.clock().instant()));
+        // Stores nothing if the table has no feed, the role may not read it, the start has expired,
+        // or a filter is refused.
+        requireRetained(start);
+        Trigger wanted = definition(options, start);
+        checkFilters(wanted, options);
         return retries.run(_ -> Optional.ofNullable(state.define(wanted)))
                 .orElseThrow(
                         () -> new CommandFailure("trigger %s was reset".formatted(options.name)));
     }
 
-    long nowMicros() throws InterruptedException {
-        return client(Shard.WHOLE).nowMicros();
+    /// A new trigger, which follows the latest stream.
+    Trigger definition(TriggerOptions options, Checkpoint start) throws InterruptedException {
+        return new Trigger(
+                options.name,
+                environment.newId(),
+                name.toString(),
+                tableId,
+                streamAfterMicros,
+                Objects.requireNonNullElse(options.shards, TriggerOptions.SHARDS_DEFAULT),
+                start,
+                nowMicros());
     }
 
-    FeedClient feed(Shard shard) throws InterruptedException {
-        FeedClient client = client(shard);
+    /// @throws CommandFailure if a filter has a condition that no record of the table can meet
+    void checkFilters(Trigger trigger, TriggerOptions options) throws InterruptedException {
+        RecordShape shape = shape(trigger);
+        try {
+            options.filters.forEach(filter -> filter.requireSatisfiable(shape));
+        } catch (IllegalArgumentException e) {
+            throw new CommandFailure(
+                    "--filter does not fit table %s: %s".formatted(name, e.getMessage()), e);
+        }
+    }
+
+    private RecordShape shape(Trigger trigger) throws InterruptedException {
+        if (!hasItems) {
+            return new RecordShape.OfEnvelope(table.kinds().keySet());
+        }
+        StreamDefinition definition = streams.of(trigger);
+        return new RecordShape.OfStream(definition.stream().viewType(), definition.keys());
+    }
+
+    int partitionKeyLength() {
+        return table.partitionKey().size();
+    }
+
+    /// Throws the server's error if the feed may no longer have every change since a checkpoint.
+    void requireRetained(Checkpoint checkpoint) throws InterruptedException {
+        var _ =
+                FeedCursor.since(feed(Shard.WHOLE, 1), checkpoint.since(), false)
+                        .next(_ -> {}, Long.MAX_VALUE);
+    }
+
+    /// The times of the truncations and loads that a shard has between two times, inclusive. Fails as [#requireRetained] does.
+    List<Long> barriers(Shard shard, long fromMicros, long untilMicros)
+            throws InterruptedException {
+        FeedCursor cursor =
+                FeedCursor.since(
+                        feed(shard, PAGE_ROWS), new Checkpoint(null, fromMicros).since(), false);
+        List<Long> times = new ArrayList<>();
+        FeedCursor.Sink sink =
+                event -> {
+                    if ((event.isTruncation() || event.isLoad())
+                            && event.micros() >= fromMicros
+                            && event.micros() <= untilMicros) {
+                        times.add(event.micros());
+                    }
+                };
+        while (true) {
+            switch (cursor.next(sink, untilMicros + 1)) {
+                case MORE_PAGES -> {}
+                case CAUGHT_UP -> Thread.sleep(END_POLL_MILLIS);
+                case FINISHED -> {
+                    return times;
+                }
+            }
+        }
+    }
+
+    long nowMicros() throws InterruptedException {
+        return client(Shard.WHOLE, PAGE_ROWS).nowMicros();
+    }
+
+    private FeedClient feed(Shard shard, int pageRows) throws InterruptedException {
+        FeedClient client = client(shard, pageRows);
         if (!client.table().id().equals(tableId)) {
             throw new CommandFailure(
                     "table %s was dropped and created again. %s"
@@ -110,16 +182,18 @@ final class TableSource {
         return client;
     }
 
-    private FeedClient client(Shard shard) throws InterruptedException {
+    private FeedClient client(Shard shard, int pageRows) throws InterruptedException {
         return new FeedClient(
-                session, retries, name, shard, DefaultConsistencyLevel.QUORUM, PAGE_ROWS);
+                session, retries, name, shard, DefaultConsistencyLevel.QUORUM, pageRows);
     }
 
-    RecordFormat format(Trigger trigger, FeedClient feed, Consumer<String> log)
-            throws InterruptedException {
-        return hasItems
-                ? new StreamRecords(streams, trigger, region, log)
-                : new EnvelopeRecords(ShellVersion.get(), feed.clusterName(), name);
+    ShardReader reader(Trigger trigger, int shard, Checkpoint start) throws InterruptedException {
+        FeedClient feed = feed(new Shard(shard, trigger.shards()), PAGE_ROWS);
+        RecordFormat format =
+                hasItems
+                        ? new StreamRecords(streams, trigger, region)
+                        : new EnvelopeRecords(ShellVersion.get(), feed.clusterName(), name);
+        return new ShardReader(feed, format, start);
     }
 
     /// @param micros all changes before this time are done

@@ -14,7 +14,12 @@ import java.util.Locale;
 import java.util.Objects;
 
 /// The actions on a trigger's stored state. They need no running instance, nor the table.
-record TriggerAdmin(StateTables state, Retries retries, Trigger trigger, PrintWriter out) {
+record TriggerAdmin(
+        StateTables state,
+        Retries retries,
+        Trigger trigger,
+        TriggerEnvironment environment,
+        PrintWriter out) {
     static final String RESET_ADVICE =
             "To start a trigger again, run its command with --reset and then without. Changes may be missing.";
 
@@ -42,13 +47,14 @@ record TriggerAdmin(StateTables state, Retries retries, Trigger trigger, PrintWr
         out.flush();
     }
 
-    private static String lag(long micros) {
-        return String.format(Locale.ROOT, "%.1f s", TriggerMetrics.lagSeconds(micros));
+    private String lag(long micros) {
+        return String.format(
+                Locale.ROOT, "%.1f s", TriggerMetrics.lagSeconds(micros, environment.micros()));
     }
 
     /// Serves the lag without delivering, until the trigger is reset.
     void observe(InetSocketAddress address) throws InterruptedException {
-        try (TriggerMetrics metrics = new TriggerMetrics(trigger, shards(), address)) {
+        try (TriggerMetrics metrics = new TriggerMetrics(trigger, shards(), environment, address)) {
             while (retries.run(_ -> trigger.equals(state.find(trigger.name())))) {
                 metrics.observe(shards(), 0);
                 Thread.sleep(OBSERVE_INTERVAL);

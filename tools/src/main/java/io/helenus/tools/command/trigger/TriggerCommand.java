@@ -10,12 +10,10 @@ import io.helenus.shell.format.ControlCharacters;
 import io.helenus.shell.options.ShellOptions.InvalidOptionException;
 import io.helenus.tools.lib.cli.CommandFailure;
 import io.helenus.tools.lib.cli.Interruption;
-import io.helenus.tools.lib.cli.TableOption;
 import io.helenus.tools.lib.cli.UsageErrors;
 import io.helenus.tools.lib.client.ContactOptions;
 import io.helenus.tools.lib.client.DriverFailures;
 import io.helenus.tools.lib.client.HostAddress;
-import io.helenus.tools.lib.client.Retries;
 import io.helenus.tools.lib.feed.FeedClient;
 import io.helenus.tools.lib.feed.FeedCursor;
 import io.helenus.tools.lib.feed.FeedException;
@@ -24,9 +22,6 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.UUID;
-import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -50,9 +45,6 @@ public final class TriggerCommand {
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(15);
     private static final int METRICS_PORT = 9181;
 
-    /// Of an action that someone waits for. An instance retries for as long as it runs.
-    private static final int ADMIN_RETRIES = 3;
-
     @Mixin private TriggerOptions options = new TriggerOptions();
 
     @Mixin private ContactOptions contact = new ContactOptions();
@@ -63,6 +55,7 @@ public final class TriggerCommand {
             description = "Print this help.")
     private boolean help;
 
+    private final TriggerEnvironment environment = TriggerEnvironment.system();
     private final Map<String, String> variables;
     private final PrintWriter out;
     private final Consumer<String> log;
@@ -115,98 +108,32 @@ public final class TriggerCommand {
                         ? null
                         : HostAddress.parse(
                                 "--metrics-address", options.metricsAddress, METRICS_PORT, usage);
-        try (Endpoint endpoint = checkedEndpoint(usage);
+        try (HttpEndpoint endpoint = checkedEndpoint(usage);
                 CqlSession session =
                         contact.connect(REQUEST_TIMEOUT, FeedClient::speculate, usage, log);
                 var _ = Interruption.begin()) {
-            StateTables state = new StateTables(session, TableOption.stored(options.stateKeyspace));
-            if (endpoint != null && !options.redrive) {
-                deliver(session, state, endpoint, metrics);
+            String region = variables.getOrDefault("AWS_REGION", "us-east-1");
+            TriggerRunner runner = new TriggerRunner(session, options, environment, region, log);
+            if (endpoint == null) {
+                runner.administer(metrics, out);
+            } else if (options.redrive) {
+                runner.redrive(endpoint, out);
             } else {
-                administer(state, endpoint, metrics);
+                String host = variables.getOrDefault("HOSTNAME", "process");
+                runner.deliver(endpoint, host + "/" + ProcessHandle.current().pid(), metrics);
             }
         }
     }
 
     /// @return null if the action sends nothing
-    private @Nullable Endpoint checkedEndpoint(Function<String, RuntimeException> usage) {
+    private @Nullable HttpEndpoint checkedEndpoint(Function<String, RuntimeException> usage) {
         try {
-            options.check();
-            return options.status || options.reset ? null : new Endpoint(options, variables, log);
+            options.check(environment.clock().instant());
+            return options.status || options.reset
+                    ? null
+                    : new HttpEndpoint(options, variables, log);
         } catch (IllegalArgumentException e) {
             throw usage.apply(String.valueOf(e.getMessage()));
-        }
-    }
-
-    private void administer(
-            StateTables state, @Nullable Endpoint endpoint, @Nullable InetSocketAddress metrics)
-            throws InterruptedException {
-        Retries retries = new Retries(metrics == null ? ADMIN_RETRIES : Integer.MAX_VALUE, log);
-        TableOption given = options.table;
-        NamedTable table =
-                retries.run(_ ->
-                        new NamedTable(
-                                given.toString(), state.tableId(given.keyspace(), given.name())));
-        Optional<Trigger> stored = retries.run(_ -> Optional.ofNullable(state.find(options.name)));
-        if (endpoint != null
-                && (stored.isPresent() || retries.run(_ -> state.hasDeadLetters(options.name)))) {
-            new Redrive(state, retries, options.name, table).run(endpoint, out);
-            return;
-        }
-        Trigger trigger =
-                stored.orElseThrow(() ->
-                        new CommandFailure(
-                                "keyspace %s has no trigger %s"
-                                        .formatted(options.stateKeyspace, options.name)));
-        if (!table.matches(trigger.table(), trigger.tableId())) {
-            throw new CommandFailure(
-                    "trigger %s belongs to table %s, not to %s"
-                            .formatted(trigger.name(), trigger.table(), table.name()));
-        }
-        TriggerAdmin admin = new TriggerAdmin(state, retries, trigger, out);
-        if (options.reset) {
-            admin.reset();
-        } else {
-            admin.status();
-            if (metrics != null) {
-                admin.observe(metrics);
-            }
-        }
-    }
-
-    private void deliver(
-            CqlSession session,
-            StateTables state,
-            Endpoint endpoint,
-            @Nullable InetSocketAddress address)
-            throws InterruptedException {
-        Retries retries = new Retries(Integer.MAX_VALUE, log);
-        TableSource source =
-                new TableSource(
-                        session,
-                        retries,
-                        options.table,
-                        variables.getOrDefault("AWS_REGION", "us-east-1"));
-        Trigger trigger = source.open(state, options);
-        long untilMicros = options.untilCaughtUp ? source.nowMicros() : Long.MAX_VALUE;
-        String name =
-                "%s/%s/%s"
-                        .formatted(
-                                variables.getOrDefault("HOSTNAME", "process"),
-                                ProcessHandle.current().pid(),
-                                UUID.randomUUID().toString().substring(0, 8));
-        try (var metrics =
-                new TriggerMetrics(trigger, retries.run(_ -> state.shards(trigger)), address)) {
-            log.accept(
-                    "instance %s of trigger %s delivers %s to %s"
-                            .formatted(name, trigger.name(), options.table, endpoint));
-            Semaphore requests = new Semaphore(options.concurrency, true);
-            new Instance(
-                            new TriggerContext(
-                                    trigger, options, state, source, endpoint, requests, metrics,
-                                    retries),
-                            name)
-                    .run(untilMicros);
         }
     }
 }

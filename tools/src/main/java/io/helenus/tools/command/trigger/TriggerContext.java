@@ -14,7 +14,8 @@ record TriggerContext(
         Endpoint endpoint,
         Semaphore requests,
         TriggerMetrics metrics,
-        Retries retries) {
+        Retries retries,
+        TriggerEnvironment environment) {
     void log(String message) {
         retries.log().accept(message);
     }

@@ -25,6 +25,7 @@ final class TriggerMetrics implements AutoCloseable {
     }
 
     private final Trigger trigger;
+    private final TriggerEnvironment environment;
     private final AtomicLongArray records = new AtomicLongArray(Fate.values().length);
     private final AtomicLongArray requests = new AtomicLongArray(Outcome.Kind.values().length);
     private final @Nullable HttpServer server;
@@ -32,7 +33,12 @@ final class TriggerMetrics implements AutoCloseable {
     private volatile int shardsHeld;
 
     /// @param address null for no endpoint
-    TriggerMetrics(Trigger trigger, List<ShardRow> rows, @Nullable InetSocketAddress address) {
+    TriggerMetrics(
+            Trigger trigger,
+            List<ShardRow> rows,
+            TriggerEnvironment environment,
+            @Nullable InetSocketAddress address) {
+        this.environment = environment;
         this.trigger = trigger;
         reachedMicros = trigger.reachedMicros(rows);
         if (address == null) {
@@ -47,12 +53,12 @@ final class TriggerMetrics implements AutoCloseable {
                             .formatted(address.getHostString(), address.getPort(), e.getMessage()),
                     e);
         }
-        server.setExecutor(Thread::startVirtualThread);
+        server.setExecutor(task -> environment.threads().newThread(task).start());
         server.start();
     }
 
-    static double lagSeconds(long reachedMicros) {
-        return Math.max(0, System.currentTimeMillis() - reachedMicros / 1000) / 1e3;
+    static double lagSeconds(long reachedMicros, long nowMicros) {
+        return Math.max(0, (nowMicros - reachedMicros) / 1000) / 1e3;
     }
 
     void observe(List<ShardRow> rows, int held) {
@@ -77,7 +83,7 @@ final class TriggerMetrics implements AutoCloseable {
                         "helenus_trigger_lag_seconds",
                         "Age of the trigger's oldest checkpoint.",
                         "trigger")
-                .add(lagSeconds(reachedMicros), name);
+                .add(lagSeconds(reachedMicros, environment.micros()), name);
         out.gauge(
                         "helenus_trigger_checkpoint_timestamp_seconds",
                         "Time of the trigger's oldest checkpoint.",

@@ -4,9 +4,9 @@ import io.helenus.tools.lib.cli.TableOption;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.TypeConversionException;
 
 /// The options that say what is delivered, where to and how.
-final class TriggerOptions {
+public final class TriggerOptions {
     static final int SHARDS_DEFAULT = 4;
     static final String NOW = "now";
 
@@ -112,8 +112,8 @@ final class TriggerOptions {
             names = "--max-attempts",
             paramLabel = "N",
             description =
-                    "Failures of a record before it becomes a dead letter; 0 retries forever (default: ${DEFAULT-VALUE}).")
-    int maxAttempts = 12;
+                    "Failures of a record before it becomes a dead letter; 0 retries it until its change expires (default: ${DEFAULT-VALUE}).")
+    int maxAttempts;
 
     @Option(
             names = "--max-backoff",
@@ -161,8 +161,15 @@ final class TriggerOptions {
 
     @Option(
             names = "--redrive",
-            description = "Send the dead letters again, and delete those that succeed.")
+            description =
+                    "Send the dead letters again, each followed by the later changes of its item, and delete those that succeed.")
     boolean redrive;
+
+    @Option(
+            names = "--ignore-order",
+            description =
+                    "With --redrive, send only the dead letters, even if that leaves the handler with an older state.")
+    boolean ignoreOrder;
 
     @Option(
             names = "--reset",
@@ -181,7 +188,7 @@ final class TriggerOptions {
     }
 
     /// @throws IllegalArgumentException that names the option
-    void check() {
+    void check(Instant now) {
         if (!name.matches("[\\w.-]{1,64}")) {
             throw new IllegalArgumentException(
                     "--name is '%s', must be 1 to 64 letters, digits, '_', '.' or '-'"
@@ -190,6 +197,9 @@ final class TriggerOptions {
         if (Stream.of(untilCaughtUp, status, redrive, reset).filter(given -> given).count() > 1) {
             throw new IllegalArgumentException(
                     "--until-caught-up, --status, --redrive and --reset exclude each other");
+        }
+        if (ignoreOrder && !redrive) {
+            throw new IllegalArgumentException("--ignore-order needs --redrive");
         }
         checkRange("--shards", shards == null ? SHARDS_DEFAULT : shards, 1, SHARDS_MAX);
         checkRange("--batch-size", batchSize, 1, 10_000);
@@ -200,7 +210,7 @@ final class TriggerOptions {
         checkRange("--max-backoff", maxBackoffMillis, 1, 1000 * HOUR_SECONDS);
         checkRange("--poll-interval", pollMillis, 1, 60_000);
         checkRange("--lease", leaseSeconds, 3, HOUR_SECONDS);
-        long _ = sinceMicros();
+        long _ = sinceMicros(now);
     }
 
     private static void checkRange(String option, int value, int min, int max) {
@@ -211,14 +221,14 @@ final class TriggerOptions {
     }
 
     /// 0 unless `--since` is a time.
-    long sinceMicros() {
+    long sinceMicros(Instant now) {
         try {
             if (since.equals(OLDEST) || since.equals(NOW)) {
                 return 0;
             }
             Instant time = Instant.parse(since);
-            if (time.isAfter(Instant.EPOCH) && time.isBefore(Instant.now())) {
-                return TimeUnit.MILLISECONDS.toMicros(time.toEpochMilli());
+            if (time.isAfter(Instant.EPOCH) && time.isBefore(now)) {
+                return ChronoUnit.MICROS.between(Instant.EPOCH, time);
             }
         } catch (DateTimeParseException _) {
             // reported below

@@ -36,6 +36,8 @@ class OutcomeTest {
                     413 | false | ''                                                                       | BATCH_FAILED  | 0
                     302 | false | ''                                                                       | UNAVAILABLE   | 0
                     401 | false | {"errorMessage": "secret"}                                               | UNAVAILABLE   | 0
+                    502 | false | <html>Bad Gateway</html>                                                 | UNAVAILABLE   | 0
+                    502 | false | {"errorType": "Runtime.ExitError", "errorMessage": "secret"}             | BATCH_FAILED  | 0
                     503 | false | ''                                                                       | UNAVAILABLE   | 0
                     """)
     void onlyAnUnderstoodResponseIsASuccess(

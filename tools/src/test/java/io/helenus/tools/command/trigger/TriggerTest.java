@@ -35,7 +35,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Runs the command against one node and a handler in this JVM. `test/trigger/failover.py` covers logins, takeovers and the alert.
+/// Runs the command against one node and a handler in this JVM. `test/trigger/failover.py` covers logins and the alert, and
+/// `TriggerSimulationTest` faults.
 @Tag("ci")
 @Timeout(120)
 @SuppressWarnings("NullAway.Init")
@@ -160,7 +161,8 @@ class TriggerTest {
         StringWriter text = new StringWriter();
         PrintWriter out = new PrintWriter(text, true);
         batches.clear();
-        int actual = TriggerCommand.run(arguments, Map.of(Endpoint.URL_VARIABLE, url), out, out);
+        int actual =
+                TriggerCommand.run(arguments, Map.of(HttpEndpoint.URL_VARIABLE, url), out, out);
         assertThat(actual).as(text.toString()).isEqualTo(code);
         assertThat(text.toString()).doesNotContain("secret");
         return text.toString();
@@ -208,15 +210,13 @@ class TriggerTest {
                     "PutItem",
                     table + "'Item': {'p': {'B': 'AQI='}, 's': {'N': '%s'}}".formatted(100 * s));
         }
-        execute(
-                "DELETE FROM dynamodb.\"prod-orders\" WHERE pk = 0x0102 AND sk > 0",
-                "TRUNCATE dynamodb.\"prod-orders\"");
+        execute("DELETE FROM dynamodb.\"prod-orders\" WHERE pk = 0x0102 AND sk > 0");
         call("UpdateTable", table + "'StreamSpecification': {'StreamEnabled': false}");
         call("UpdateTable", table + STREAM);
         call("PutItem", table + "'Item': {%s}".formatted(key));
 
         assertThat(run(1, "dynamodb.prod-orders", "--batch-size=3"))
-                .contains("had a truncate event", "was disabled, and all its records are done");
+                .contains("was disabled, and all its records are done");
         String stream = "'StreamArn': '%s'".formatted(arn);
         String shard =
                 call("DescribeStream", stream)
@@ -294,11 +294,152 @@ class TriggerTest {
     }
 
     @Test
-    void aTruncationArrivesOnceBetweenTheChangesOfAllShards() {
+    void aRedriveSendsTheLaterChangesOfAPartitionButNothingFromBeforeATruncation() {
+        execute(
+                "CREATE TABLE ks.lines (k int, c int, v int, PRIMARY KEY (k, c)) WITH cdc = {'enabled': true}",
+                "INSERT INTO ks.lines (k, c, v) VALUES (1, 1, -1)",
+                "TRUNCATE ks.lines",
+                "INSERT INTO ks.lines (k, c, v) VALUES (2, 1, 0)",
+                "INSERT INTO ks.lines (k, c, v) VALUES (2, 1, -2)",
+                "INSERT INTO ks.lines (k, c, v) VALUES (3, 1, 3)",
+                "DELETE FROM ks.lines WHERE k = 2",
+                "INSERT INTO ks.lines (k, c, v) VALUES (2, 2, 4)");
+        AtomicInteger truncations = new AtomicInteger();
+        handler =
+                (records, _) -> {
+                    boolean fails =
+                            key(records.getFirst()) == -1
+                                    ? truncations.incrementAndGet() < 3
+                                    : value(records.getFirst()).startsWith("-");
+                    return fails ? new Reply(502, "{'errorType': 'Runtime.ExitError'}") : SUCCESS;
+                };
+        run(0, "ks.lines", "--until-caught-up --max-attempts=1 --batch-size=1");
+        assertThat(truncations).as("a truncation is no dead letter").hasValue(3);
+
+        handler = (_, _) -> SUCCESS;
+        assertThat(run(1, "ks.lines", "--redrive"))
+                .contains("delivered: 1", "not sent and remain: 1");
+        assertThat(records()).extracting(TriggerTest::value).containsExactly("-2", "d", "4");
+        run(0, "ks.lines", "--redrive --ignore-order");
+        assertThat(records()).extracting(TriggerTest::value).containsExactly("-1");
+    }
+
+    /// The column `v` of an insertion, or else the operation.
+    private static String value(Json.Members record) {
+        return record.text("op").equals("c")
+                ? Long.toString(record.object("after").whole("v"))
+                : record.text("op");
+    }
+
+    @Test
+    void aRecordThatIsTooLargeBecomesADeadLetterAndIsRedrivenFromTheFeed() {
+        execute(
+                "CREATE TABLE ks.scans (k int PRIMARY KEY, v int, page text) WITH cdc = {'enabled': true}",
+                "INSERT INTO ks.scans (k, v, page) VALUES (1, 1, '%s')"
+                        .formatted("x".repeat(2_100_000)),
+                "INSERT INTO ks.scans (k, v) VALUES (1, 2)");
+        handler =
+                (records, _) ->
+                        value(records.getFirst()).equals("1") ? new Reply(413, "") : SUCCESS;
+        assertThat(run(0, "ks.scans", "--until-caught-up"))
+                .contains("stored it in trigger_dead_letters");
+        assertThat(value(records().getLast())).isEqualTo("2");
+
+        handler = (_, _) -> SUCCESS;
+        assertThat(run(1, "ks.scans", "--redrive --ignore-order"))
+                .contains("too large to be stored");
+        run(0, "ks.scans", "--redrive");
+        assertThat(records()).extracting(TriggerTest::value).containsExactly("1", "2");
+        assertThat(records().getFirst().object("after").text("page")).hasSize(2_100_000);
+    }
+
+    @Test
+    void aTruncationEndsTheTriggerOfAStreamAfterAllEarlierChanges() throws Exception {
+        String table = "'TableName': 'carts', ";
+        call(
+                "CreateTable",
+                table
+                        + STREAM
+                        + """
+                        , 'BillingMode': 'PAY_PER_REQUEST', 'KeySchema': [{'AttributeName': 'p', 'KeyType': 'HASH'}],
+                        'AttributeDefinitions': [{'AttributeName': 'p', 'AttributeType': 'N'}]\
+                        """);
+        for (int p = 0; p < 13; p++) {
+            if (p == 10) {
+                execute("TRUNCATE dynamodb.carts");
+            }
+            call("PutItem", table + "'Item': {'p': {'N': '%s'}}".formatted(p));
+        }
+        assertThat(run(1, "dynamodb.carts", "--filter={\"dynamodb.NewImage.p\":[\"1\"]}"))
+                .contains("matches no record");
+
+        String log = run(1, "dynamodb.carts", "--until-caught-up");
+        assertThat(log).contains("had a truncate event");
+        assertThat(records()).hasSize(10);
+        assertThat(run(1, "dynamodb.carts", "--until-caught-up")).contains("had a truncate event");
+        assertThat(records()).isEmpty();
+
+        run(0, "dynamodb.carts", "--reset");
+        run(
+                0,
+                "dynamodb.carts",
+                "--until-caught-up " + log.replaceFirst("(?s).*(--since \\S+).*", "$1"));
+        assertThat(records()).hasSize(3);
+    }
+
+    /// The tables and rows are as release 2.0 wrote them. One shard has no row, and one has only had an owner.
+    @Test
+    void continuesWithTheStateOfRelease20() {
+        createAndFill("ks.upgraded", 2);
+        run(0, "ks.upgraded", "--until-caught-up --shards=1");
+        Json.Members first = records().getFirst();
+        Json.Members last = records().getLast();
+        insert("ks.upgraded", 2, 20);
+        Object tableId =
+                node.session()
+                        .execute(
+                                "SELECT id FROM system_schema.tables WHERE keyspace_name = 'ks' AND table_name = 'upgraded'")
+                        .rows()
+                        .getFirst()
+                        .get(0);
+        String id = "8c5e5a0e-2f0b-4d0c-9a55-000000000020";
+        execute(
+                "CREATE KEYSPACE old",
+                "CREATE TABLE old.trigger_definitions (trigger_name text PRIMARY KEY, id uuid, table_name text, table_id uuid,"
+                        + " stream_after_micros bigint, shards int, position text, micros bigint, created_micros bigint)",
+                "CREATE TABLE old.trigger_shards (id uuid, shard int, owner text, position text, micros bigint, PRIMARY KEY ((id, shard)))",
+                "CREATE TABLE old.trigger_instances (id uuid, instance text, PRIMARY KEY (id, instance))",
+                "CREATE TABLE old.trigger_dead_letters (trigger_name text, change_micros bigint, id text, table_name text, table_id uuid,"
+                        + " record text, error text, failed_at timestamp, PRIMARY KEY (trigger_name, change_micros, id))",
+                ("INSERT INTO old.trigger_definitions (trigger_name, id, table_name, table_id, stream_after_micros, shards, position,"
+                                + " micros, created_micros) VALUES ('ks.upgraded', %s, 'ks.upgraded', %s, 0, 2, '%s', 0, %s)")
+                        .formatted(
+                                id,
+                                tableId,
+                                last.object("source").text("position"),
+                                last.object("source").whole("ts_us")),
+                "UPDATE old.trigger_shards USING TTL 1 SET owner = 'process/1/2' WHERE id = %s AND shard = 1"
+                        .formatted(id),
+                ("INSERT INTO old.trigger_dead_letters (trigger_name, change_micros, id, table_name, table_id, record)"
+                                + " VALUES ('ks.upgraded', %s, '%s/1', 'ks.upgraded', %s, '%s')")
+                        .formatted(
+                                first.object("source").whole("ts_us"),
+                                first.object("source").text("position"),
+                                tableId,
+                                first));
+        run(0, "ks.upgraded", "--state-keyspace=old --until-caught-up");
+        assertThat(keys())
+                .containsExactlyInAnyOrderElementsOf(IntStream.range(2, 20).boxed().toList());
+        run(0, "ks.upgraded", "--state-keyspace=old --redrive");
+        assertThat(keys()).containsExactly(0);
+    }
+
+    @Test
+    void aTruncationArrivesOnceBetweenTheChangesOfAllShardsDespiteAFilter() {
         createAndFill("ks.emptied", 40);
         execute("TRUNCATE ks.emptied");
         insert("ks.emptied", 40, 80);
-        run(0, "ks.emptied", "--until-caught-up --batch-size=2");
+        run(0, "ks.emptied", "--until-caught-up --batch-size=2 --filter={\"op\":[\"c\"]}");
         assertThat(keys()).hasSize(81).doesNotHaveDuplicates().element(40).isEqualTo(-1);
         assertThat(keys().subList(0, 40)).allMatch(k -> k < 40);
     }
