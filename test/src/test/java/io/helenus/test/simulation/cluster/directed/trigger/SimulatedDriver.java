@@ -26,7 +26,6 @@ import io.netty.util.concurrent.EventExecutorGroup;
 import io.netty.util.concurrent.Future;
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
@@ -41,8 +40,9 @@ final class SimulatedDriver extends CqlSessionBuilder {
         this.threads = threads;
     }
 
-    /// With the trigger's timeouts, but with policies that read no clock, because the driver's clocks are real.
-    static CqlSession connect(List<SimulatedNode> nodes, ThreadFactory threads) {
+    /// With the trigger's timeouts, but with policies that read no clock, because the driver's clocks are real. It would shuffle several
+    /// contact points with an unseeded generator.
+    static CqlSession connect(SimulatedNode contact, ThreadFactory threads) {
         ProgrammaticDriverConfigLoaderBuilder config =
                 DriverConfigLoader.programmaticBuilder()
                         .withDuration(DefaultDriverOption.REQUEST_TIMEOUT, Duration.ofSeconds(15))
@@ -63,10 +63,7 @@ final class SimulatedDriver extends CqlSessionBuilder {
                         .withInt(DefaultDriverOption.SESSION_LEAK_THRESHOLD, 0);
         FeedClient.speculate(config);
         return new SimulatedDriver(threads)
-                .addContactPoints(
-                        nodes.stream()
-                                .map(node -> new InetSocketAddress(node.host.address, PORT))
-                                .toList())
+                .addContactPoint(new InetSocketAddress(contact.host.address, PORT))
                 .withConfigLoader(config.build())
                 .build();
     }

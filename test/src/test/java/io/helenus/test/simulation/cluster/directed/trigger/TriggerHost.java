@@ -69,7 +69,7 @@ final class TriggerHost {
 
     private TriggerRunner connect() {
         ThreadFactory threads = SystemCalls.factory(Thread.ofPlatform().name("trigger"));
-        CqlSession session = SimulatedDriver.connect(script.nodes(), threads);
+        CqlSession session = SimulatedDriver.connect(script.chance.pick(script.nodes()), threads);
         TriggerOptions options =
                 CommandLine.populateCommand(new TriggerOptions(), arguments.toArray(String[]::new));
         TriggerEnvironment environment =
