@@ -353,9 +353,9 @@ class TriggerTest {
         assertThat(records().getFirst().object("after").text("page")).hasSize(2_100_000);
     }
 
-    @Test
-    void aTruncationEndsTheTriggerOfAStreamAfterAllEarlierChanges() throws Exception {
-        String table = "'TableName': 'carts', ";
+    /// @return the first member of a request
+    private static String createItemTable(String name) throws IOException, InterruptedException {
+        String table = "'TableName': '%s', ".formatted(name);
         call(
                 "CreateTable",
                 table
@@ -364,6 +364,29 @@ class TriggerTest {
                         , 'BillingMode': 'PAY_PER_REQUEST', 'KeySchema': [{'AttributeName': 'p', 'KeyType': 'HASH'}],
                         'AttributeDefinitions': [{'AttributeName': 'p', 'AttributeType': 'N'}]\
                         """);
+        return table;
+    }
+
+    @Test
+    void aRedriveRepeatsTheLaterRecordsOfAnItem() throws Exception {
+        String table = createItemTable("baskets");
+        for (int p : List.of(1, 2)) {
+            call("PutItem", table + "'Item': {'p': {'N': '%s'}}".formatted(p));
+        }
+        call("DeleteItem", table + "'Key': {'p': {'N': '1'}}");
+        handler = (_, _) -> batches.size() == 1 ? new Reply(500, "") : SUCCESS;
+        run(0, "dynamodb.baskets", "--until-caught-up --shards=1 --batch-size=1 --max-attempts=1");
+        List<Json.Members> sent = records();
+
+        handler = (_, _) -> SUCCESS;
+        run(0, "dynamodb.baskets", "--redrive");
+        assertThat(records().toString())
+                .isEqualTo(List.of(sent.getFirst(), sent.getLast()).toString());
+    }
+
+    @Test
+    void aTruncationEndsTheTriggerOfAStreamAfterAllEarlierChanges() throws Exception {
+        String table = createItemTable("carts");
         for (int p = 0; p < 13; p++) {
             if (p == 10) {
                 execute("TRUNCATE dynamodb.carts");
