@@ -2,7 +2,8 @@
 """Compares the DynamoDB API with prepared CQL statements on the same table, and with dynalite.
 With --designs, it measures request tokens, expiry and a job queue instead. With --baseline, it compares the
 CPU of reads and writes with that of another build, which they may exceed by a tenth. With --retries, it
-compares writes with and without an SDK's invocation id, which may add a tenth to an unconditional PutItem.
+compares writes with and without an SDK's invocation id, which may add a tenth to a PutItem. With both, it
+compares the builds with invocation ids, and a PutItem may cost 1.03 times as much.
 
 Each connection has one request in flight. The workloads alternate in rounds, of which the first three
 fifths warm up; a result is the median of the others. CPU is that of the server processes without the JVM's
@@ -24,7 +25,7 @@ import sys
 import tempfile
 import time
 from contextlib import ExitStack
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 
 from dynamodb_designs import Table, measure_expiry, measure_queue
@@ -128,7 +129,6 @@ def start_cluster(stack: ExitStack, launcher: str, work: Path, addresses: list[s
 
 def measure_builds(ours: Target, baseline: Target, generator: subprocess.Popen[str], connections: int,
                    seconds: float) -> list[bool]:
-    Workload(baseline, "FILL", 1).run(generator, 0)
     pairs = [(Workload(ours, operation, connections), Workload(baseline, operation, connections))
              for operation in ("CONSISTENT_GET", "PUT", "UPDATE")]
     turns = [each for pair in pairs for each in pair] * (WARM_UP_ROUNDS + MEASURED_ROUNDS)
@@ -137,9 +137,12 @@ def measure_builds(ours: Target, baseline: Target, generator: subprocess.Popen[s
     return [report(f"{pair[0].operation} / baseline", *pair, 1.1) for pair in pairs]
 
 
-def measure_retries(api: Target, generator: subprocess.Popen[str], connections: int, seconds: float) -> bool:
-    sdk = Target("sdk", api.addresses, api.pids)
-    pairs = [(Workload(sdk, operation, clients), Workload(api, operation, clients))
+def measure_retries(api: Target, baseline: Target | None, generator: subprocess.Popen[str], connections: int,
+                    seconds: float) -> bool:
+    sdk = replace(api, protocol="sdk")
+    other, name, limit = ((replace(baseline, protocol="sdk"), "/ baseline", 1.03) if baseline
+                          else (api, "with / without an id", 1.1))
+    pairs = [(Workload(sdk, operation, clients), Workload(other, operation, clients))
              for operation, clients in (("PUT", connections), ("CONDITIONAL_PUT", connections),
                                         ("UPDATE", connections), ("HOT_PUT", HOT_CONNECTIONS))]
     turns = [each for pair in pairs for each in pair] * (WARM_UP_ROUNDS + MEASURED_ROUNDS)
@@ -148,8 +151,8 @@ def measure_retries(api: Target, generator: subprocess.Popen[str], connections: 
     for pair in pairs:
         cpu, rates = (" / ".join(f"{statistics.median(each[WARM_UP_ROUNDS:]):.0f}" for each in samples)
                       for samples in ([each.cpu_micros for each in pair], [each.rates for each in pair]))
-        print(f"{pair[0].operation} with / without an id: {cpu} µs CPU, {rates} writes/s")
-    return report("PutItem with / without an id", *pairs[0], 1.1)
+        print(f"{pair[0].operation} {name}: {cpu} µs CPU, {rates} writes/s")
+    return report(f"PutItem {name}", *pairs[0], limit)
 
 
 def main() -> None:
@@ -168,8 +171,8 @@ def main() -> None:
         parser.error("--dynalite is compared with one node")
     if options.baseline and (options.designs or options.dynalite):
         parser.error("--baseline cannot be combined with --designs or --dynalite")
-    if options.retries and (options.designs or options.dynalite or options.baseline):
-        parser.error("--retries cannot be combined with --designs, --dynalite or --baseline")
+    if options.retries and (options.designs or options.dynalite):
+        parser.error("--retries cannot be combined with --designs or --dynalite")
     signal.signal(signal.SIGTERM, lambda *_: sys.exit("terminated"))
     os.environ.setdefault("HELENUS_JVM_OPTS", "-Xmx1g")
     addresses = [f"127.0.{options.subnet}.{n + 1}" for n in range(options.nodes)]
@@ -179,13 +182,17 @@ def main() -> None:
         cql = Target("cql", addresses, api.pids)
         generator = start_generator(stack)
         Workload(api, "FILL", 1).run(generator, 0)
-        if options.retries:
-            sys.exit(0 if measure_retries(api, generator, options.connections, options.seconds) else 1)
-        if options.designs:
-            sys.exit(0 if all(measure_designs(api, generator, options.seconds, options.jobs)) else 1)
+        baseline = None
         if options.baseline:
             baseline = start_cluster(stack, release_launcher(options.baseline), work,
                                      [f"127.0.{options.subnet}.{n + 4}" for n in range(options.nodes)])
+            Workload(baseline, "FILL", 1).run(generator, 0)
+        if options.retries:
+            is_met = measure_retries(api, baseline, generator, options.connections, options.seconds)
+            sys.exit(0 if is_met else 1)
+        if options.designs:
+            sys.exit(0 if all(measure_designs(api, generator, options.seconds, options.jobs)) else 1)
+        if baseline:
             are_met = measure_builds(api, baseline, generator, options.connections, options.seconds)
             sys.exit(0 if all(are_met) else 1)
         comparisons = [

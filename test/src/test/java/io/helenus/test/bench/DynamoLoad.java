@@ -8,6 +8,9 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.Socket;
 import java.nio.ByteBuffer;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -137,7 +140,7 @@ public final class DynamoLoad {
 
         private long repeat(Request request) throws IOException {
             // Writes that leave receipts have partitions of their own.
-            int base = hasIds && operation != Operation.PUT ? KEYS : 0;
+            int base = hasIds ? KEYS : 0;
             int count = 0;
             do {
                 request.execute(Key.of(operation, base + (firstKey + count++) % KEYS));
@@ -148,6 +151,8 @@ public final class DynamoLoad {
 
     private static final class Http implements AutoCloseable {
         private static final String LENGTH = "content-length:";
+        private static final DateTimeFormatter DATE =
+                DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
 
         /// As an SDK sends them. The servers run without authentication, and ignore the signature's value.
         private static String headers(String address) {
@@ -155,7 +160,6 @@ public final class DynamoLoad {
             POST / HTTP/1.1\r
             Host: %s:%s\r
             Content-Type: application/x-amz-json-1.0\r
-            X-Amz-Date: 20260101T000000Z\r
             Authorization: AWS4-HMAC-SHA256 \
             Credential=bench/20260101/us-east-1/dynamodb/aws4_request, \
             SignedHeaders=content-type;host;x-amz-date;x-amz-target, Signature=%s\r
@@ -257,6 +261,8 @@ public final class DynamoLoad {
             String request =
                     headers
                             + target
+                            + "\r\nX-Amz-Date: "
+                            + DATE.format(Instant.now())
                             + id
                             + "\r\nContent-Length: "
                             + body.length()
