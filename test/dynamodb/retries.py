@@ -2,7 +2,8 @@
 """Loses responses to boto3 on three secure nodes at replication factor 3, and kills a node under load.
 
 Each retry goes to another node. Every call must be applied once, return its first result, and appear once
-in the stream. Needs python3-boto3 and python3-cassandra.
+in the stream. Late attempts must undo nothing, and two calls with one id count as two.
+Needs python3-boto3 and python3-cassandra.
 
     test/dynamodb/retries.py [NETWORK]      (default: 127.0.159)
 """
@@ -10,6 +11,7 @@ in the stream. Needs python3-boto3 and python3-cassandra.
 import itertools
 import sys
 import threading
+import time
 from collections import defaultdict
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
@@ -19,6 +21,7 @@ from typing import Any
 
 import boto3
 from botocore.config import Config
+from botocore.httpsession import URLLib3Session
 from endpoints import PORT, Json
 from harness import SecureCluster, say, wait_until, workspace
 
@@ -26,8 +29,8 @@ NETWORK = sys.argv[1] if len(sys.argv) > 1 else "127.0.159"
 NODES = [f"{NETWORK}.{i}" for i in (1, 2, 3)]
 TABLE = "accounts"
 CLIENTS, ROUNDS_PER_PHASE = 6, 40
-# More receipts than a partition's register holds.
-OVERFLOWING_WRITES = 100
+# More receipts than a partition's register lists.
+LATER_WRITES = 100
 ADD_ONE: Json = {"UpdateExpression": "ADD n :one", "ExpressionAttributeValues": {":one": {"N": "1"}}}
 
 
@@ -42,7 +45,7 @@ class LossyClient:
 
     def __init__(self, api: Any, first_node: int) -> None:
         self.api = api
-        self.nodes = itertools.islice(itertools.cycle(NODES), first_node, None)
+        self.nodes: Iterator[str] = itertools.islice(itertools.cycle(NODES), first_node, None)
         self.before_retry: Callable[[], object] = lambda: None
         self.invocation_id = ""  # replaces the SDK's
         api.meta.events.register_first("request-created.dynamodb", self.route)
@@ -142,10 +145,10 @@ def load_with_kill(cluster: SecureCluster, key: Any, plain: Any) -> int:
     return 6 * sum(rounds)
 
 
-def retry_after_overflow(cluster: SecureCluster, key: Any, plain: Any) -> None:
+def retry_after_later_writes(cluster: SecureCluster, key: Any, plain: Any) -> None:
     """The first attempt's coordinator dies, and the retry has to find its receipt in an SSTable."""
     def bury_receipt() -> None:
-        for _ in range(OVERFLOWING_WRITES):
+        for _ in range(LATER_WRITES):
             add(plain, "busy", "n")
         for node in NODES:
             cluster.admin(node, "flush", {})
@@ -154,7 +157,45 @@ def retry_after_overflow(cluster: SecureCluster, key: Any, plain: Any) -> None:
     client = LossyClient(connect(cluster, key), 1)
     client.before_retry = bury_receipt
     assert add(client.api, "busy", "n") == 1
-    assert add(plain, "busy", "n") == OVERFLOWING_WRITES + 2
+    assert add(plain, "busy", "n") == LATER_WRITES + 2
+
+
+def repeat_unconditional_writes(cluster: SecureCluster, key: Any, plain: Any) -> None:
+    """Another write precedes each retry. Then each live node gets a copy of the first attempt."""
+    item = key_of("late", "item")
+    later = item | {"n": {"N": "7"}}
+    client = LossyClient(connect(cluster, key), 0)
+    client.nodes = itertools.cycle([NODES[0], NODES[2]])
+    client.before_retry = lambda: plain.put_item(TableName=TABLE, Item=later)
+    sent: list[Any] = []
+    client.api.meta.events.register("before-send.dynamodb", lambda request, **_: sent.append(request))
+    balancer = URLLib3Session(verify=str(cluster.authority))
+    delete = {"Statement": f"DELETE FROM {TABLE} WHERE p = ? AND s = ?", "Parameters": list(item.values())}
+    writes: list[tuple[str, Json]] = [
+        ("put_item", {"TableName": TABLE, "Item": item}),
+        ("delete_item", {"TableName": TABLE, "Key": item}),
+        ("update_item", {"TableName": TABLE, "Key": item, "UpdateExpression": "REMOVE n"}),
+        ("batch_write_item", {"RequestItems": {TABLE: [{"PutRequest": {"Item": item}}]}}),
+        ("execute_statement", delete),
+        ("batch_execute_statement", {"Statements": [delete]})]
+    for operation, request in writes:
+        sent.clear()
+        getattr(client.api, operation)(**request)
+        first = sent[0]
+        first.headers["Host"] = first.url.split("/")[2]  # it is signed
+        for node in (NODES[0], NODES[2]):
+            first.url = f"https://{node}:{PORT}/"
+            assert balancer.send(first).status_code == 200
+        assert plain.get_item(TableName=TABLE, Key=item, ConsistentRead=True).get("Item") == later, operation
+
+
+def share_an_id(cluster: SecureCluster, keys: list[Any]) -> None:
+    app, other = (LossyClient(connect(cluster, key), 0) for key in keys)
+    app.invocation_id = other.invocation_id = "the-same-id"
+    assert [add(each.api, "roles", "n") for each in (app, other)] == [1, 2]
+    second = int(time.time())
+    wait_until("a request gets another date", lambda: int(time.time()) > second)
+    assert [add(each.api, "roles", "n") for each in (app, other)] == [3, 4]
 
 
 def main(work: Path, cleanup: ExitStack) -> None:
@@ -181,15 +222,20 @@ def main(work: Path, cleanup: ExitStack) -> None:
     check_stream(connect(cluster, keys[0], "dynamodbstreams"), arn, writes)
     say("the stream has each of them once, and each old image is the previous new image")
 
-    app, other = (LossyClient(connect(cluster, key), 0) for key in keys)
-    app.invocation_id = other.invocation_id = "the-same-id"
-    assert [add(each.api, "roles", "n") for each in (app, other, app, other)] == [1, 2, 1, 2]
-    session.execute(f"TRUNCATE dynamodb.{TABLE}")
-    assert add(other.api, "roles", "n") == 1
-    say("a receipt serves only its role, and ends with a truncation")
+    share_an_id(cluster, keys)
+    say("calls with one invocation id are applied separately")
 
-    retry_after_overflow(cluster, keys[0], plain)
+    client = LossyClient(connect(cluster, keys[0]), 0)
+    client.before_retry = lambda: session.execute(f"TRUNCATE dynamodb.{TABLE}")
+    assert add(client.api, "roles", "n") == 5
+    assert not plain.scan(TableName=TABLE, ConsistentRead=True)["Items"]
+    say("a retry does not undo a truncation")
+
+    retry_after_later_writes(cluster, keys[0], plain)
     say("a retry finds its receipt after later writes, a flush and its coordinator's death")
+
+    repeat_unconditional_writes(cluster, keys[0], plain)
+    say("with a node down, no repeated write undoes a later one")
 
 
 if __name__ == "__main__":

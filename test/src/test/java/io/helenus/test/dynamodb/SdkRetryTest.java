@@ -7,6 +7,9 @@ import io.helenus.engine.dynamodb.api.Operations;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.Proxy;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -128,7 +131,6 @@ final class SdkRetryTest {
         assertThat(item()).isEqualTo(after);
     }
 
-    /// Such a write stores no receipt, which shows when another one comes between its attempts.
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -137,14 +139,50 @@ final class SdkRetryTest {
                     """
                     PutItem | $T,'Item':$K
                     DeleteItem | $T,'Key':$K
+                    BatchWriteItem | 'RequestItems':{'items':[{'PutRequest':{'Item':$K}},{'DeleteRequest':{'Key':{'k':{'S':'$N-other'}}}}]}
+                    TransactWriteItems | 'TransactItems':[{'Put':{$T,'Item':$K}}]
+                    ExecuteStatement | 'Statement':'DELETE FROM items WHERE k = ?',$P
+                    BatchExecuteStatement | 'Statements':[{'Statement':'DELETE FROM items WHERE k = ?',$P}]
                     UpdateItem | $T,'Key':$K,'UpdateExpression':'SET n = :v REMOVE l ADD s :s','ExpressionAttributeValues':{':v':{'N':'3'},':s':{'SS':['a']}}
                     """)
-    void anIdempotentWriteIsExecutedAgain(String operation, String members) throws IOException {
+    void aRetryDoesNotUndoALaterWrite(String operation, String members) throws IOException {
         send("ann", key, 1, operation, expand(members));
-        String after = item();
         putItem();
+        String later = item();
         send("ann", key, 2, operation, expand(members));
-        assertThat(item()).isEqualTo(after);
+        assertThat(item()).isEqualTo(later);
+    }
+
+    /// The second request is signed the given seconds after the first.
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    amz-sdk-invocation-id | amz-sdk-request | attempt=1; max=4 | attempt=1; max=4  |  0 | 1
+                    amz-sdk-invocation-id | amz-sdk-request | attempt=1; max=4 | attempt=1; max=4  |  1 | 2
+                    amz-sdk-invocation-id | amz-sdk-request | attempt=1; max=4 | attempt=1; max=4  | -1 | 2
+                    amz-sdk-invocation-id | amz-sdk-request | attempt=2; max=4 | attempt=1; max=4  | -1 | 1
+                    amz-sdk-invocation-id | amz-sdk-request | attempt=2; max=4 | attempt=1; max=4  |  1 | 2
+                    amz-sdk-invocation-id | amz-sdk-request | attempt=1        | ttl=1; attempt=12 |  1 | 1
+                    amz-sdk-invocation-id | amz-sdk-request | attempt=0; max=3 | attempt=1; max=3  |  1 | 1
+                    amz-sdk-invocation-id | amz-sdk-request | attempt=         | attempt=x         |  1 | 1
+                    amz-sdk-invocation-id | amz-sdk-retry   | 0/0/500          | 0/0/500           |  1 | 2
+                    aws-sdk-invocation-id | aws-sdk-retry   | 0/0              | 1/25              |  1 | 1
+                    aws-sdk-invocation-id | aws-sdk-retry   | 0/0              | 0/0               |  1 | 2
+                    """)
+    void theHeadersTellAttemptsFromCalls(
+            String idHeader, String header, String first, String second, int seconds, int calls)
+            throws IOException {
+        Instant now = Instant.now();
+        send("ann", Map.of(idHeader, key, header, first), now, "UpdateItem", expand("$A"));
+        send(
+                "ann",
+                Map.of(idHeader, key, header, second),
+                now.plusSeconds(seconds),
+                "UpdateItem",
+                expand("$A"));
+        assertThat(item()).contains("{\"N\":\"" + calls + "\"}");
     }
 
     @ParameterizedTest
@@ -209,20 +247,34 @@ final class SdkRetryTest {
     /// The body of the response, which must be a success.
     private static String send(String role, String id, int attempt, String operation, String json)
             throws IOException {
+        Map<String, String> headers =
+                Map.of(
+                        "amz-sdk-invocation-id",
+                        id,
+                        "amz-sdk-request",
+                        "attempt=" + attempt + "; max=4");
+        return send(role, headers, Instant.now(), operation, json);
+    }
+
+    private static String send(
+            String role, Map<String, String> headers, Instant date, String operation, String json)
+            throws IOException {
         String body = json.replace('\'', '"');
         SdkHttpRequest request =
                 SdkHttpRequest.builder()
                         .uri(node.endpoint())
                         .method(SdkHttpMethod.POST)
                         .putHeader("X-Amz-Target", Operations.PREFIX + operation)
-                        .putHeader("amz-sdk-invocation-id", id)
-                        .putHeader("amz-sdk-request", "attempt=" + attempt + "; max=4")
+                        .applyMutation(to -> headers.forEach(to::putHeader))
                         .build();
         var signed =
                 AwsV4HttpSigner.create()
                         .sign(to ->
                                 to.identity(AwsBasicCredentials.create(role, SECRET))
                                         .request(request)
+                                        .putProperty(
+                                                AwsV4HttpSigner.SIGNING_CLOCK,
+                                                Clock.fixed(date, ZoneOffset.UTC))
                                         .payload(ContentStreamProvider.fromUtf8String(body))
                                         .putProperty(
                                                 AwsV4HttpSigner.SERVICE_SIGNING_NAME, "dynamodb")

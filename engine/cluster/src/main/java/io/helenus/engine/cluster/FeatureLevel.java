@@ -41,6 +41,12 @@ public final class FeatureLevel {
     /// The entry that registers a joiner raises the automatic replication factors, and no replication change may leave a table without replicas.
     public static final int JOIN_ADDS_REPLICAS = ELEVEN;
 
+    /// Change marks and log rows have the flags and rows of the audit, which delivers late changes.
+    public static final int AUDITED_CHANGES = ELEVEN;
+
+    /// The commit of a write with an invocation id stores its receipt in an expiring register.
+    public static final int EXPIRING_RECEIPTS = ELEVEN;
+
     /// The highest level that this release supports.
     public static final int CURRENT = ELEVEN;
 

@@ -42,8 +42,6 @@ import org.jspecify.annotations.Nullable;
 final class Exchange extends RequestHandle
         implements Operation.EventLoop, AdmissionQueue.Applicant {
     private static final AsciiString TARGET = AsciiString.cached("x-amz-target");
-    private static final AsciiString INVOCATION_ID = AsciiString.cached("amz-sdk-invocation-id");
-    private static final AsciiString SDK_REQUEST = AsciiString.cached("amz-sdk-request");
     private static final AsciiString FETCH_SITE = AsciiString.cached("sec-fetch-site");
 
     final HttpRequest request;
@@ -303,8 +301,7 @@ final class Exchange extends RequestHandle
     }
 
     private DynamoApi.Context context() {
-        HttpHeaders headers = request.headers();
-        Invocation invocation = Invocation.of(headers.get(INVOCATION_ID), headers.get(SDK_REQUEST));
+        Invocation invocation = Invocation.of(request.headers()::get, client().getAddress());
         return new DynamoApi.Context(host(), caller(), attempt, invocation, this);
     }
 

@@ -83,7 +83,9 @@ public final class CommitRound implements WriteRound.Listener, WriteCallback {
     static void replicate(
             ReplicaClient calls, ReplicatedTable table, Proposal decided, ReplicaSet replicas) {
         RegisterChange change = RegisterChange.of(decided);
-        if (change == null || change.mutation().length == 0 || replicas.remote().writes() == 0) {
+        if (change == null
+                || replicas.remote().writes() == 0
+                || MutationList.split(change.mutation()).isEmpty()) {
             return;
         }
         new WriteRound(

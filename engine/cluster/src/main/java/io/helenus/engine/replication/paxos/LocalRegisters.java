@@ -10,6 +10,7 @@ import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowKeys;
+import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +42,15 @@ public final class LocalRegisters implements AutoCloseable {
         public ByteWriter marker(ReplicatedTable table) {
             return new PaxosStateRow()
                     .commit(key, PaxosCommit.keptSeconds(table), ballot, register);
+        }
+
+        /// The mutations of `system.paxos` with its expiring registers.
+        public List<ByteWriter> expiringRegisters() {
+            List<byte[]> elements =
+                    register == null ? List.of() : MutationList.elements(register.mutation());
+            return ExpiringRegister.among(key.table(), elements).stream()
+                    .map(each -> new PaxosStateRow().expiringRegister(each))
+                    .toList();
         }
     }
 

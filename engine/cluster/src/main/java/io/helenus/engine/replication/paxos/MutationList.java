@@ -10,6 +10,9 @@ import java.util.Objects;
 
 /// Packs the mutations of one partition into the bytes that a proposal has for them. None is empty, and one is itself.
 /// Several are the tag `7e` and each with a u32 length; no mutation starts with that tag.
+///
+/// From feature level 11, an element can also be an [ExpiringRegister]. It is decided, committed and repeated with the mutations,
+/// but only the acceptors get it.
 public final class MutationList {
     private static final byte TAG = 0x7e;
 
@@ -20,7 +23,11 @@ public final class MutationList {
         if (mutations.size() < 2) {
             return mutations.isEmpty() ? new byte[0] : mutations.getFirst();
         }
-        ByteWriter out = new ByteWriter().writeByte(TAG);
+        int bytes = 1;
+        for (byte[] each : mutations) {
+            bytes += Integer.BYTES + each.length;
+        }
+        ByteWriter out = new ByteWriter(bytes).writeByte(TAG);
         mutations.forEach(each -> out.writeInt(each.length).writeBytes(each));
         return out.toArray();
     }
@@ -43,8 +50,22 @@ public final class MutationList {
         return packed.length > 0 && packed[0] == TAG;
     }
 
+    /// The mutations of the table, without the expiring registers.
+    ///
     /// @throws IndexOutOfBoundsException if the bytes are malformed
     public static List<byte[]> split(byte[] packed) {
+        List<byte[]> mutations = new ArrayList<>(elements(packed));
+        mutations.removeIf(ExpiringRegister::isEncodedIn);
+        return mutations;
+    }
+
+    /// The list with only its expiring registers.
+    static byte[] withoutMutations(byte[] packed) {
+        return of(elements(packed).stream().filter(ExpiringRegister::isEncodedIn).toList());
+    }
+
+    /// @throws IndexOutOfBoundsException if the bytes are malformed
+    public static List<byte[]> elements(byte[] packed) {
         if (!hasSeveral(packed)) {
             return packed.length == 0 ? List.of() : List.of(packed);
         }

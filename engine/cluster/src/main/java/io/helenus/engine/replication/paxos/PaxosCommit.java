@@ -5,9 +5,10 @@ import io.helenus.engine.cluster.placement.ReplicatedTable;
 import io.helenus.engine.replication.replica.protocol.WritePayload;
 import io.helenus.engine.storage.write.Durability;
 import io.helenus.sstable.model.ByteWriter;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Builds the write that commits a decided proposal: its mutation, and the commit marker and register in `system.paxos`.
+/// Builds the write that commits a decided proposal: its mutation, and the commit marker and registers in `system.paxos`.
 final class PaxosCommit {
     /// Acceptors keep their state this long, or as long as the table keeps tombstones.
     static final int KEPT_SECONDS_MIN = 3 * 60 * 60;
@@ -37,25 +38,39 @@ final class PaxosCommit {
         // The next proposer repeats a lost commit, from the proposal that a quorum has synced.
         boolean isBare = register != null && !register.isSynced();
         ByteWriter payload = WritePayload.begin(isBare ? Durability.LOGGED : Durability.DURABLE);
-        if (table != null && mutation.length > 0) {
-            add(payload, table, mutation, to);
+        List<byte[]> elements = table == null ? List.of() : MutationList.elements(mutation);
+        if (table != null) {
+            add(payload, table, elements, to);
         }
-        ByteWriter marker =
-                new PaxosStateRow().commit(key, keptSeconds(table), proposal.ballot(), register);
-        WritePayload.add(payload, PaxosStateRow.table(), marker.array(), 0, marker.length());
+        // A restore expects the marker directly after the mutations.
+        PaxosStateRow rows = new PaxosStateRow();
+        addState(payload, rows.commit(key, keptSeconds(table), proposal.ballot(), register));
+        for (ExpiringRegister each : ExpiringRegister.among(key.table(), elements)) {
+            addState(payload, rows.expiringRegister(each));
+        }
         return payload.toArray();
     }
 
     /// A synced write of a decided mutation, without a commit marker.
     static byte[] mutationOnly(ReplicatedTable table, byte[] mutation, @Nullable ReplicaSet to) {
         ByteWriter payload = WritePayload.begin(Durability.DURABLE);
-        add(payload, table, mutation, to);
+        add(payload, table, MutationList.elements(mutation), to);
         return payload.toArray();
     }
 
+    private static void addState(ByteWriter payload, ByteWriter row) {
+        WritePayload.add(payload, PaxosStateRow.table(), row.array(), 0, row.length());
+    }
+
     private static void add(
-            ByteWriter payload, ReplicatedTable table, byte[] mutations, @Nullable ReplicaSet to) {
-        for (byte[] mutation : MutationList.split(mutations)) {
+            ByteWriter payload,
+            ReplicatedTable table,
+            List<byte[]> elements,
+            @Nullable ReplicaSet to) {
+        for (byte[] mutation : elements) {
+            if (ExpiringRegister.isEncodedIn(mutation)) {
+                continue;
+            }
             WritePayload.add(payload, table.id(), mutation, 0, mutation.length);
             if (to != null) {
                 table.placeChange(

@@ -377,12 +377,12 @@ public final class PaxosStateRow {
     }
 
     ByteWriter expiringRegister(ExpiringRegister register) {
-        long micros = register.seconds() * MICROS;
-        int ttl = register.ttlSeconds();
+        long micros = register.micros();
+        int expiry = (int) register.expirySeconds();
         byte[] bytes = register.value();
         var _ = writer.beginRow(value.clear(), micros);
         writer.expiringCell(
-                REGISTER, micros, ttl, (int) (register.seconds() + ttl), bytes, 0, bytes.length);
+                REGISTER, micros, register.ttlSeconds(), expiry, bytes, 0, bytes.length);
         return end(register.key().table(), register.key().partition());
     }
 

@@ -45,8 +45,10 @@ public record RegisterChange(
         return new Register(ballot.micros(), value, isHeld);
     }
 
+    /// Keeps the expiring registers, which a repair of the table's rows does not copy.
     RegisterChange withoutMutation() {
-        return new RegisterChange(value, isHeld, isSynced, isPlain, new byte[0]);
+        return new RegisterChange(
+                value, isHeld, isSynced, isPlain, MutationList.withoutMutations(mutation));
     }
 
     /// Whether acceptors have to finish a proposal whose coordinator has died.

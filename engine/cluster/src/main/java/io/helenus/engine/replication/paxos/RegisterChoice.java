@@ -2,6 +2,7 @@ package io.helenus.engine.replication.paxos;
 
 import io.helenus.engine.cluster.placement.ReplicatedTable;
 import io.helenus.engine.replication.replica.protocol.ReplicaFormatException;
+import java.nio.BufferUnderflowException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -41,9 +42,11 @@ record RegisterChoice(Register register, boolean isCurrent) {
             if (change == null) {
                 return false;
             }
-            var _ = MutationList.split(change.mutation());
+            var _ =
+                    ExpiringRegister.among(
+                            PaxosStateRow.table(), MutationList.elements(change.mutation()));
             return !session.isDecodable(change.value());
-        } catch (IndexOutOfBoundsException _) {
+        } catch (IndexOutOfBoundsException | BufferUnderflowException _) {
             return true;
         }
     }

@@ -20,7 +20,7 @@
 /// | `Ballot`, `Ballots`, `OpenBallot` | a ballot; its generator; a ballot that needs no prepare |
 /// | `Promise`, `Proposal`, `PaxosMessage` | the messages, and the wire format of the verb `PAXOS` |
 /// | `PaxosKey`, `Register`, `RegisterChange`, `MutationList` | an instance, its register, and the stored format of a proposal |
-/// | `ExpiringRegister` | a register with one possible value, which is written without a ballot |
+/// | `ExpiringRegister` | a register without a ballot of its own, which the commit of another register writes |
 /// | `RegisterWatchList`, `LocalRegisters` | the registers that an acceptor has to check, and its copies of them |
 /// | `ClaimRenewal` | keeps a register claimed during a long evaluation |
 /// | `PaxosRequests`, `PaxosStatistics` | shared dependencies; metrics |

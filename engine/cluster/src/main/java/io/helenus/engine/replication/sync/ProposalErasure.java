@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
 /// Deletes the committed Paxos proposals of tables with `purge_within_seconds`. Such a proposal has a copy of the partition's last
 /// conditional write, and would outlive the row by up to `gc_grace_seconds`.
 ///
-/// A proposer needs it only to complete the commit on a replica that has missed it. So all replicas first get the rows, and then the commit
+/// A proposer needs it only to complete the commit on a replica that has missed it. So all replicas first get the rows and receipts, and then the commit
 /// marker and the register, each durably. Runs in the task of [ProposalRepair]; [#isDue] is for any thread.
 final class ProposalErasure {
     private static final Logger LOG = LoggerFactory.getLogger(ProposalErasure.class);
@@ -162,6 +162,9 @@ final class ProposalErasure {
             sync.copyRows(
                     table.id(), tokens, new ReplicaSync.Nodes(all, all, Set.of()), (_, _) -> {});
             session.makeDurable(table.store());
+            write(
+                    all,
+                    proposals.stream().flatMap(each -> each.expiringRegisters().stream()).toList());
             write(all, proposals.stream().map(each -> each.marker(table)).toList());
             session.makeDurable(Scope.COMMIT_LOG);
         }

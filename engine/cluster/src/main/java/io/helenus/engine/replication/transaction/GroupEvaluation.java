@@ -2,6 +2,7 @@ package io.helenus.engine.replication.transaction;
 
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.replication.forward.StatementId;
+import io.helenus.engine.replication.paxos.ExpiringRegister;
 import io.helenus.engine.replication.paxos.MutationList;
 import io.helenus.engine.replication.paxos.PaxosKey;
 import io.helenus.engine.replication.transaction.SerialStatement.Deferred;
@@ -57,7 +58,9 @@ final class GroupEvaluation {
     }
 
     /// Leaves the outcome of each statement with it, until the proposal is decided.
-    void run() {
+    ///
+    /// @param uncommitted see [InvocationCheck#prepare]
+    void run(List<ExpiringRegister> uncommitted) {
         // An LWT below feature level 7 has written at its ballot's time, without the register.
         earlier = plan.isPlain() ? plan.home().request.ballot().micros() : 0;
         for (ParticipantState member : plan.members().values()) {
@@ -69,7 +72,7 @@ final class GroupEvaluation {
                 var _ = rows.buffer(member);
             }
         }
-        isHistoryChanged = invocations.prepare(histories);
+        isHistoryChanged = invocations.prepare(histories, uncommitted);
         long readsEndNanos = services.nanoTime() + services.lwtTimeoutNanos() / READ_TIME_DIVISOR;
         for (SerialStatement statement : plan.statements()) {
             statement.evaluate(() -> outcomeOf(statement));
@@ -102,7 +105,7 @@ final class GroupEvaluation {
             if (receipt != null) {
                 return new Done(Objects.requireNonNull(statement.token).replay(receipt));
             }
-            byte[] earlierResult = invocations.resultOf(statement.invocation);
+            byte[] earlierResult = invocations.resultOf(statement);
             if (earlierResult != null) {
                 return new Done(new TransactionResult(earlierResult, true));
             }
@@ -144,6 +147,13 @@ final class GroupEvaluation {
                 return new Failed(services.unknown(services.timeout(0)));
             }
             result = receipt.result();
+        } else if (result.length == 0
+                && statement.transaction.resultIfApplied() == null
+                && hasExpiringReceipt(statement)) {
+            result = invocations.latestResultOf(statement);
+            if (result == null) {
+                return new Failed(services.unknown(services.timeout(0)));
+            }
         }
         return failure == null
                 ? new Done(new TransactionResult(result, false, true, List.of()))
@@ -165,18 +175,18 @@ final class GroupEvaluation {
         long size = receipt == null ? 0 : (long) result.length * statement.tokenKeys().size();
         MutationBatch batch = evaluation.writes();
         boolean hasWrites = batch != null && batch.count() > 0;
-        // A first attempt without writes can be repeated. A retry has to stop a late first attempt.
-        InvocationId invocation =
-                statement.invocation != null && (hasWrites || statement.invocation.mayBeRetry())
-                        ? statement.invocation
-                        : null;
-        size += invocation == null ? 0 : InvocationCheck.RECEIPT_BYTES + result.length;
+        // An attempt without writes needs a receipt too, or a late one could write after the
+        // response. With several tables, the home is written before the commit is final, so only
+        // the token may record a success.
+        boolean needsReceipt =
+                statement.invocation != null && (receipt == null || statement.tables.size() == 1);
+        size += needsReceipt ? InvocationCheck.RECEIPT_BYTES + result.length : 0;
         if (batch == null || !hasWrites) {
             if (exceedsGroup(size)) {
                 return defer(statement, size);
             }
             add(statement, receipt, size);
-            addReceipt(statement, invocation, result);
+            addReceipt(statement, needsReceipt, result);
             return new Done(new TransactionResult(result, false));
         }
         changes.mark(batch, snapshot, writes.size(), transaction::warn);
@@ -186,7 +196,10 @@ final class GroupEvaluation {
             return defer(statement, size);
         }
         if (statement.id != null && !statement.isTakenBack) {
-            boolean isResultKnown = receipt != null || transaction.resultIfApplied() != null;
+            boolean isResultKnown =
+                    receipt != null
+                            || hasExpiringReceipt(statement)
+                            || transaction.resultIfApplied() != null;
             remember(statement, statement.id, isResultKnown ? new byte[0] : result);
         }
         assert snapshot.highestTimestamp() > earlier || snapshot.keepsTimestamp()
@@ -194,7 +207,7 @@ final class GroupEvaluation {
         timestamp = snapshot.highestTimestamp();
         earlier = timestamp;
         add(statement, receipt, size);
-        addReceipt(statement, invocation, result);
+        addReceipt(statement, needsReceipt, result);
         for (int i = 0; isBuffered && fitsBuffers() && i < keys.size(); i++) {
             rows.buffer(Objects.requireNonNull(plan.members().get(keys.get(i))))
                     .apply(batch.mutation(i));
@@ -219,10 +232,14 @@ final class GroupEvaluation {
         }
     }
 
-    private void addReceipt(SerialStatement statement, @Nullable InvocationId id, byte[] result) {
-        if (id != null) {
-            setHistory(statement, invocations.add(history(statement.home()), id, result));
+    private void addReceipt(SerialStatement statement, boolean isNeeded, byte[] result) {
+        if (isNeeded) {
+            setHistory(statement, invocations.add(history(statement.home()), statement, result));
         }
+    }
+
+    private static boolean hasExpiringReceipt(SerialStatement statement) {
+        return statement.invocation != null && statement.invocation.attempt() != null;
     }
 
     private void remember(SerialStatement statement, StatementId id, byte[] result) {
@@ -280,11 +297,15 @@ final class GroupEvaluation {
         List<Holder.Write> all = new ArrayList<>(plan.members().size());
         for (ParticipantState member : plan.members().values()) {
             List<byte[]> own = mutations.getOrDefault(member.key(), List.of());
+            List<byte[]> elements =
+                    new ArrayList<>(
+                            hasChanges || own.size() < 2 ? own : List.of(MutationList.merged(own)));
+            elements.addAll(invocations.addedTo(member.key()));
             PartitionHistory history = history(member.key());
             all.add(
                     new Holder.Write(
                             member.address,
-                            hasChanges ? MutationList.of(own) : MutationList.merged(own),
+                            MutationList.of(elements),
                             receipts.get(member.key()),
                             history.equals(member.state().history()) ? null : history));
         }

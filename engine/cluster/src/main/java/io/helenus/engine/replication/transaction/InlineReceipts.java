@@ -9,7 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The receipts of invocation ids that a partition's register holds, the oldest first. They stay encoded, because every decision
+/// The receipts of invocation ids that a partition's register holds below feature level 11, the oldest first. They stay encoded, because every decision
 /// copies them and few need one. Times are seconds since 1970. Immutable.
 ///
 /// @param overflowUntil until then, a retry may have a receipt in an overflow register

@@ -20,9 +20,10 @@ public record PartitionHistory(
         int scope,
         long forgottenMicros,
         List<Entry> coordinators,
-        InlineReceipts receipts) {
+        InlineReceipts receipts,
+        ReceiptFilter filter) {
     static final PartitionHistory NONE =
-            new PartitionHistory(0, 0, 0, List.of(), InlineReceipts.NONE);
+            new PartitionHistory(0, 0, 0, List.of(), InlineReceipts.NONE, ReceiptFilter.NONE);
 
     private static final long RETENTION_MICROS = 60_000_000;
     private static final int COORDINATORS_MAX = 128;
@@ -48,20 +49,34 @@ public record PartitionHistory(
         }
         long forgotten =
                 coordinators.isEmpty() ? forgottenMicros : Math.max(forgottenMicros, nowMicros);
-        return new PartitionHistory(expiredSeconds, own, forgotten, coordinators, receipts);
+        return new PartitionHistory(expiredSeconds, own, forgotten, coordinators, receipts, filter);
     }
 
     PartitionHistory withExpired(long seconds) {
         return seconds <= expiredSeconds
                 ? this
-                : new PartitionHistory(seconds, scope, forgottenMicros, coordinators, receipts);
+                : new PartitionHistory(
+                        seconds, scope, forgottenMicros, coordinators, receipts, filter);
     }
 
     @SuppressWarnings("ReferenceEquality") // saves a copy
     PartitionHistory with(InlineReceipts next) {
         return next == receipts
                 ? this
-                : new PartitionHistory(expiredSeconds, scope, forgottenMicros, coordinators, next);
+                : new PartitionHistory(
+                        expiredSeconds, scope, forgottenMicros, coordinators, next, filter);
+    }
+
+    @SuppressWarnings("ReferenceEquality") // saves a copy
+    PartitionHistory with(ReceiptFilter next) {
+        return next == filter
+                ? this
+                : new PartitionHistory(
+                        expiredSeconds, scope, forgottenMicros, coordinators, receipts, next);
+    }
+
+    PartitionHistory withoutExpiredReceipts(long nowSeconds) {
+        return with(receipts.withoutExpired(nowSeconds)).with(filter.withoutExpired(nowSeconds));
     }
 
     /// Whether it would show an attempt or a statement with this number, had that been applied.
@@ -153,7 +168,7 @@ public record PartitionHistory(
                 forgotten = Math.max(forgotten, each.micros());
             }
         }
-        return new PartitionHistory(expiredSeconds, scope, forgotten, kept, receipts);
+        return new PartitionHistory(expiredSeconds, scope, forgotten, kept, receipts, filter);
     }
 
     private Entry entry(long coordinator) {
@@ -176,7 +191,7 @@ public record PartitionHistory(
         return bytes;
     }
 
-    void write(ByteWriter out, boolean withReceipts) {
+    void write(ByteWriter out, boolean withReceipts, boolean withFilter) {
         out.writeLong(expiredSeconds)
                 .writeInt(scope)
                 .writeLong(forgottenMicros)
@@ -194,16 +209,20 @@ public record PartitionHistory(
         if (withReceipts) {
             receipts.write(out);
         }
+        if (withFilter) {
+            filter.write(out);
+        }
     }
 
     /// @throws java.nio.BufferUnderflowException if it is malformed
-    static PartitionHistory read(ByteBuffer in, boolean withReceipts) {
+    static PartitionHistory read(ByteBuffer in, boolean withReceipts, boolean withFilter) {
         return new PartitionHistory(
                 in.getLong(),
                 in.getInt(),
                 in.getLong(),
                 list(in, PartitionHistory::readEntry),
-                withReceipts ? InlineReceipts.read(in) : InlineReceipts.NONE);
+                withReceipts ? InlineReceipts.read(in) : InlineReceipts.NONE,
+                withFilter ? ReceiptFilter.read(in) : ReceiptFilter.NONE);
     }
 
     private static Entry readEntry(ByteBuffer in) {

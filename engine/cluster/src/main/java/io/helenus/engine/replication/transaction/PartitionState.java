@@ -35,7 +35,7 @@ public record PartitionState(
         return register.version() == 0 ? BLANK : PartitionStateCodec.decode(register.value());
     }
 
-    /// The value of an overflow register.
+    /// The value of an expiring register.
     static PartitionState of(Receipt receipt) {
         return new PartitionState(0, 0, 0, List.of(), null, receipt, PartitionHistory.NONE, false);
     }
@@ -107,7 +107,7 @@ public record PartitionState(
                 latest,
                 null,
                 write.receipt() == null ? receipt : write.receipt(),
-                next.with(next.receipts().withoutExpired(seconds)),
+                next.withoutExpiredReceipts(seconds),
                 false);
     }
 

@@ -33,6 +33,9 @@ public final class PartitionStateCodec {
     /// From feature level 10. Also allows several mutations in a write of a record.
     private static final int VERSION_WITH_INVOCATIONS = 6;
 
+    /// From feature level 11. Also allows expiring registers among the mutations of a record.
+    private static final int VERSION_WITH_FILTER = 7;
+
     private static final int NO_RECEIPT = 0;
     private static final int RECEIPT = 1;
     private static final int SAME_RECEIPT = 2;
@@ -46,7 +49,10 @@ public final class PartitionStateCodec {
         List<TableHome> homes = state.holder() == null ? List.of() : state.holder().homes();
         int version = versionOf(state);
         ByteWriter out =
-                new ByteWriter(256 + state.history().receipts().entries().length)
+                new ByteWriter(
+                                256
+                                        + state.history().receipts().entries().length
+                                        + Long.BYTES * state.history().filter().recent().length)
                         .writeByte(version);
         if (version >= VERSION_WITH_HISTORY) {
             write(out.writeByte(state.isPlain() ? 1 : 0), state.history(), version);
@@ -81,17 +87,21 @@ public final class PartitionStateCodec {
     private static int versionOf(PartitionState state) {
         Holder holder = state.holder();
         boolean hasHistory = !state.history().equals(PartitionHistory.NONE);
-        boolean isLatest = !state.history().receipts().isEmpty();
+        boolean needsVersion6 = !state.history().receipts().isEmpty();
+        boolean hasFilter = !state.history().filter().isEmpty();
         if (holder instanceof CommitRecord record) {
             for (Write write : record.writes()) {
                 PartitionHistory history = write.history();
                 hasHistory |= history != null;
-                isLatest |=
+                hasFilter |= history != null && !history.filter().isEmpty();
+                needsVersion6 |=
                         history != null && !history.receipts().isEmpty()
                                 || MutationList.hasSeveral(write.mutation());
             }
         }
-        if (isLatest) {
+        if (hasFilter) {
+            return VERSION_WITH_FILTER;
+        } else if (needsVersion6) {
             return VERSION_WITH_INVOCATIONS;
         } else if (holder != null && !holder.lease().region().isEmpty()) {
             return VERSION_WITH_REGION;
@@ -104,11 +114,12 @@ public final class PartitionStateCodec {
     }
 
     private static void write(ByteWriter out, PartitionHistory history, int version) {
-        history.write(out, version >= VERSION_WITH_INVOCATIONS);
+        history.write(out, version >= VERSION_WITH_INVOCATIONS, version >= VERSION_WITH_FILTER);
     }
 
     private static PartitionHistory history(ByteBuffer in, int version) {
-        return PartitionHistory.read(in, version >= VERSION_WITH_INVOCATIONS);
+        return PartitionHistory.read(
+                in, version >= VERSION_WITH_INVOCATIONS, version >= VERSION_WITH_FILTER);
     }
 
     /// The registers of one token share a [Receipt] object, also after decoding.
@@ -186,10 +197,10 @@ public final class PartitionStateCodec {
         ByteBuffer in = ByteBuffer.wrap(bytes);
         try {
             int version = Byte.toUnsignedInt(in.get());
-            if (version < VERSION || version > VERSION_WITH_INVOCATIONS) {
+            if (version < VERSION || version > VERSION_WITH_FILTER) {
                 throw new ReplicaFormatException(
                         "Transaction state has format version %s, but this release reads only up to %s"
-                                .formatted(version, VERSION_WITH_INVOCATIONS));
+                                .formatted(version, VERSION_WITH_FILTER));
             }
             boolean isPlain = version >= VERSION_WITH_HISTORY && in.get() == 1;
             PartitionHistory history =

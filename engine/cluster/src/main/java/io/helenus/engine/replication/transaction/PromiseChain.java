@@ -2,6 +2,7 @@ package io.helenus.engine.replication.transaction;
 
 import io.helenus.engine.cluster.placement.ReplicaSet;
 import io.helenus.engine.replication.paxos.CommitRound;
+import io.helenus.engine.replication.paxos.ExpiringRegister;
 import io.helenus.engine.replication.paxos.MutationList;
 import io.helenus.engine.replication.paxos.OpenBallot;
 import io.helenus.engine.replication.paxos.RegisterRequest;
@@ -117,6 +118,15 @@ final class PromiseChain {
                 && TimeUnit.MICROSECONDS.toNanos(idleMicros) < StandingPromises.IDLE_NANOS;
     }
 
+    /// The receipts of the predecessors, in their order. A quorum read may miss them.
+    List<ExpiringRegister> uncommittedReceipts() {
+        List<ExpiringRegister> all = new ArrayList<>();
+        for (Commit each : predecessors) {
+            all.addAll(ExpiringRegister.among(plan.home().key().table(), each.mutations()));
+        }
+        return all;
+    }
+
     /// Asks for the next promise, if the chain goes on.
     ///
     /// @param own the mutations of the evaluation
@@ -130,7 +140,7 @@ final class PromiseChain {
         }
         List<byte[]> all = new ArrayList<>();
         predecessors.forEach(each -> all.addAll(each.mutations()));
-        all.addAll(MutationList.split(own));
+        all.addAll(MutationList.elements(own));
         byte[] packed = MutationList.of(all);
         if (areBuffered
                 && packed.length <= services.groupBytesMax()
@@ -154,7 +164,7 @@ final class PromiseChain {
         List<Commit> commits = new ArrayList<>(predecessors);
         CommitRound round = request.syncedCommit();
         if (round != null) {
-            commits.add(new Commit(MutationList.split(own), round));
+            commits.add(new Commit(MutationList.elements(own), round));
         }
         services.standing()
                 .put(

@@ -5,6 +5,7 @@ import io.helenus.engine.cluster.placement.TableReplicas;
 import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.replication.paxos.CommitRound;
+import io.helenus.engine.replication.paxos.MutationList;
 import io.helenus.engine.replication.paxos.PaxosKey;
 import io.helenus.engine.replication.paxos.RegisterSession;
 import io.helenus.engine.replication.request.WriteType;
@@ -84,7 +85,9 @@ record Publication(TransactionServices services, RegisterSession session) {
             for (Holder.Write write : writes) {
                 PaxosKey key = write.address().key();
                 ReplicatedTable table = services.table(key.table());
-                if (table != null && write.mutation().length > 0 && isWanted.test(table)) {
+                if (table != null
+                        && isWanted.test(table)
+                        && !MutationList.split(write.mutation()).isEmpty()) {
                     rounds.add(
                             CommitRound.ofMutation(session, key, table, write.mutation(), level));
                 }

@@ -126,11 +126,8 @@ final class SerialStatement {
                             default -> transaction.consistency();
                         };
         token = given == null || tables.isEmpty() ? null : new TokenCheck(given, tables.values());
-        InvocationId invoked = transaction.invocation();
-        assert invoked == null || participants.size() == 1 && !plain && token == null
-                : "An invocation id needs one partition of a transactional table, and no token";
-        invocation =
-                invoked == null ? null : invoked.in(tables.firstEntry().getValue().incarnation());
+        invocation = transaction.invocation();
+        assert invocation == null || !plain : "An invocation id needs a transactional table";
         runsAlone = transaction.groupEpoch() < 0;
     }
 
@@ -157,7 +154,7 @@ final class SerialStatement {
         return table.scope() == DecisionScope.CLUSTER ? level : table.decisionLevel();
     }
 
-    /// The partition whose history has its outcome if it is forwarded.
+    /// The partition whose history has its outcome if it is forwarded, and whose commit stores the receipt of its invocation id.
     PaxosKey home() {
         return participants.lastKey();
     }

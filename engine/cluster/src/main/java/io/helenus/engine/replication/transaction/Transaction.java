@@ -59,8 +59,8 @@ public interface Transaction {
         return null;
     }
 
-    /// Makes the retry of a write safe at less cost than a token. Only for one partition of a transactional table, and only from
-    /// feature level 10. [#encode] has to include it.
+    /// Makes the retry of a write safe at less cost than a token. Only for transactional tables. A write to several
+    /// tables needs a token as well. [#encode] has to include it.
     default @Nullable InvocationId invocation() {
         return null;
     }

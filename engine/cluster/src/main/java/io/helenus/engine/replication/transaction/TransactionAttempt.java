@@ -392,7 +392,7 @@ final class TransactionAttempt {
             boolean isChained = chain.begin(rows);
             evaluation =
                     new GroupEvaluation(services, plan, rows, changes, isChained || plan.isGroup());
-            evaluation.run();
+            evaluation.run(chain.uncommittedReceipts());
 
             if (!evaluation.hasEffects() && isQuiet() && rows.areOfOneRound()) {
                 end = new Committed(null, List.of());

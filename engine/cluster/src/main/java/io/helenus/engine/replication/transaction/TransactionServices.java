@@ -37,6 +37,7 @@ record TransactionServices(
         StripedPool<ReadExecutor> idleReaders,
         long run,
         HotPartitions hot,
+        OwnReceipts ownReceipts,
         StandingPromises standing,
         PartitionLocks locks,
         WriteClock writeClock) {

@@ -73,6 +73,7 @@ public final class Transactions implements AutoCloseable {
                         new StripedPool<>(),
                         run,
                         new HotPartitions(environment.timing(), run),
+                        new OwnReceipts(run),
                         paxos.server().standing(),
                         locks,
                         clock);

@@ -27,7 +27,9 @@
 /// | `OptimisticRead` | a read-only transaction without locks |
 /// | `GroupEvaluation`, `TransactionSnapshot`, `PartitionRows` | evaluate the statements; the time and timestamp of each; their rows |
 /// | `TokenCheck`, `Receipt` | request tokens |
-/// | `InvocationId`, `InvocationCheck`, `InlineReceipts` | invocation ids |
+/// | `InvocationId`, `ClientAttempt`, `InvocationCheck` | invocation ids |
+/// | `ReceiptFilter`, `OwnReceipts` | save first attempts the read of a receipt |
+/// | `InlineReceipts`, `InlineReceiptCheck` | invocation ids below feature level 11 |
 /// | `Scopes` | stops statements while a table's decision scope changes; tells which region recovers an attempt |
 /// | `RecoverySweep` | finds what dead coordinators have left on this replica |
 /// | `PartitionState`, `PartitionHistory`, `Holder`, `PartitionAddress`, `AttemptId`, `PartitionStateCodec` | a register's value and its format |
@@ -180,21 +182,31 @@
 ///
 /// # Invocation ids
 ///
-/// A token makes a write of one partition a transaction of two. An *invocation id* saves that: its receipt goes into the register of
-/// the written partition, in the decision that writes. Two attempts of one write therefore meet in that register, in either order and
-/// through any node, and the second gets the result of the first. A receipt lasts ten minutes, and any later commit drops it.
-/// A first attempt that writes nothing stores no receipt. A retry always does, because its first attempt may still arrive.
+/// A token makes a write of one partition a transaction of two. An *invocation id* saves that. The decision on the statement's home
+/// stores its receipt as an *expiring register*: a row of `system.paxos` whose key is derived from the id and has the home's token. The
+/// row is an element of the proposal's mutations, so it costs no round or fsync, is on a quorum before the next decision, and moves with
+/// the partition's Paxos state. Its TTL is ten minutes, and it outlasts a truncation. Every evaluation stores one, even without writes.
 ///
-/// Once a register has over 2 KiB of receipts, the next write first copies each to an *overflow register*, and then proposes the
-/// register without them. The key of an overflow register is derived from the id and has the partition's token. So one write to a
-/// quorum stores them all, and they move with the partition's Paxos state. They expire with their receipts.
+/// Two attempts of one call therefore meet on the home, in either order and through any node. The second reads the receipt at quorum,
+/// and returns its result. The receipt names the attempt that has stored it, because two calls can have one id:
 ///
-/// | a statement without a receipt in the register | reads its overflow register at quorum |
+/// | the attempt's number is | it belongs to that call |
 /// |---|---|
-/// | may be a retry | while any overflowed receipt is valid |
-/// | is a first attempt | if the register has a *stub* with its id, which an overflowed retry leaves; or within a minute of a retry whose stub was dropped, beyond the latest 32 |
+/// | higher, or unknown | always |
+/// | the same | if it has the same signature |
+/// | lower | if it was not signed later |
 ///
-/// So first attempts on a busy partition read nothing more, and its register has at most 2 KiB of receipts plus those of one group.
+/// Otherwise it is evaluated, and its receipt replaces the other.
+///
+/// An attempt with the number 1 usually skips the read. A copy of it has its date, and a retry no earlier one. So it is new if it was signed
+/// after all receipts of the partition, apart from the latest 32, which the register's `ReceiptFilter` lists. If a partition gets more
+/// writes than that in a second, forwarding gives it one writer, whose `OwnReceipts` rule out the rest.
+///
+/// The home of several tables is written before the commit is final. So the token stores the result of such a transaction, and the
+/// invocation id only that of a cancelled one.
+///
+/// Below feature level 11, the receipt goes into the home's register, where it has no signature and ends with the incarnation. Beyond 2 KiB,
+/// the next write first copies these *inline receipts* to *overflow registers*, and leaves stubs for the latest 32 retries.
 ///
 /// # Regions
 ///
@@ -239,8 +251,10 @@
 ///
 /// | part | fields |
 /// |---|---|
-/// | state | u8 version (6 with inline receipts or a list of mutations, 5 with a region, 4 with different receipts in a record, 3 with a history, 2 with table homes, otherwise 1) · from version 3: u8 1 if plain, and history · i64 timestamp · i64 fence · i64 commits · u8 count · i64 nonces · receipt · holder · table homes |
-/// | history | i64 expiry mark in s · i32 scope · i64 forgotten · u32 count · coordinators · from version 6: i64 overflow until · i64 untracked until, both in s · bytes inline receipts |
+/// | state | u8 version (7 with a filter, 6 with inline receipts or a list of mutations, 5 with a region, 4 with different receipts in a record, 3 with a history, 2 with table homes, otherwise 1) · from version 3: u8 1 if plain, and history · i64 timestamp · i64 fence · i64 commits · u8 count · i64 nonces · receipt · holder · table homes |
+/// | history | i64 expiry mark in s · i32 scope · i64 forgotten · u32 count · coordinators · from version 6: i64 overflow until · i64 untracked until, both in s · bytes inline receipts · from version 7: filter |
+/// | filter | i64 timestamp · i64 writer · u32 date of others · u32 evicted date · u8 count · for each: 4 id · u32 date |
+/// | expiring register | a state of version 1 whose receipt has this fingerprint: 8 id · i32 attempt number · i32 signature · u32 date |
 /// | inline receipt | 16 id · u32 expiry in s · u8 0 for a first attempt, 1 for a retry, 2 for a stub · bytes result |
 /// | coordinator | i64 run · i64 highest number · i64 nonce · i64 floor · u32 count · for each statement: i64 sequence · u8 0, or 1 and bytes result |
 /// | table homes | from version 2: u32 count · for each: address · i64 incarnation |
@@ -267,7 +281,8 @@
 /// - A scan can see part of an aborted transaction, but only while the table is being dropped or truncated.
 /// - If a regional coordinator dies after its commit and before it has sent or hinted the remote write, the other regions get that
 ///   only by the next repair.
-/// - Of two attempts that both claim to be the first, the second is recognized only while the register has the receipt.
+/// - An invocation id has one receipt. After another call with that id, a copy of the earlier call's first attempt counts as a third.
+/// - The receipts of a transaction on several tables are those of its token, and end when all these tables are truncated.
 /// - A change of scope copies no receipts. A retry finds one only if its new quorum has a replica of the original commit.
 /// - With `mixed_reads`, a repeated request token confirms only a `QUORUM`. In either mode, a token is refused if its
 ///   role has since gained or lost `UNMASK` for the result.

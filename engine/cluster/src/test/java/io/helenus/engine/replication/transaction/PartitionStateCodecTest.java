@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.helenus.engine.GoldenFile;
 import io.helenus.engine.replication.forward.StatementId;
+import io.helenus.engine.replication.paxos.ExpiringRegister;
 import io.helenus.engine.replication.paxos.MutationList;
 import io.helenus.engine.replication.paxos.PaxosKey;
 import io.helenus.engine.replication.replica.protocol.ReplicaFormatException;
@@ -135,10 +136,29 @@ final class PartitionStateCodecTest {
         assertPinned("transaction-record-6.bin", withInvocations());
     }
 
+    private static PartitionState withFilter() {
+        ReceiptFilter filter =
+                ReceiptFilter.NONE
+                        .with(new InvocationId(30, 31, false), 32, 33, 34)
+                        .with(new InvocationId(35, 36, false), 37, 38, 39);
+        byte[] receipt =
+                new ExpiringRegister(address(3).key(), new byte[] {5, 6}, 38, 640, 600).encode();
+        byte[] changes = MutationList.of(List.of(new byte[] {4}, receipt));
+        Write write = new Write(address(2), changes, null, PartitionHistory.NONE.with(filter));
+        return FREE.committed(LEASE.attempt(), 19, write)
+                .heldBy(new CommitRecord(LEASE, 19, 20, List.of(write), List.of()));
+    }
+
+    @Test
+    void version7IsStable() throws IOException {
+        assertPinned("transaction-record-7.bin", withFilter());
+    }
+
     @Test
     void everyTruncationIsRefused() {
         assertTruncationsAreRefused(COMMITTED);
         assertTruncationsAreRefused(withInvocations());
+        assertTruncationsAreRefused(withFilter());
     }
 
     private static void assertTruncationsAreRefused(PartitionState state) {
@@ -153,9 +173,9 @@ final class PartitionStateCodecTest {
     @Test
     void aLaterVersionIsNamed() {
         byte[] bytes = PartitionStateCodec.encode(FREE);
-        bytes[0] = 7;
+        bytes[0] = 8;
         assertThatThrownBy(() -> PartitionStateCodec.decode(bytes))
                 .hasMessage(
-                        "Transaction state has format version 7, but this release reads only up to 6");
+                        "Transaction state has format version 8, but this release reads only up to 7");
     }
 }

@@ -100,23 +100,6 @@ public final class Update {
                 || actions.stream().anyMatch(each -> each.op() == Op.SET || each.op() == Op.ADD);
     }
 
-    /// Whether applying it to its own result changes nothing. It may miss such updates, as one with `if_not_exists`. An index
-    /// can name another element the second time: `REMOVE` shifts the list, and `SET` beyond its end appends.
-    public boolean isIdempotent() {
-        for (int i = 0; i < actions.size(); i++) {
-            Apply action = actions.get(i);
-            boolean isRepeatable =
-                    action.op() == Op.REMOVE
-                            || action.operand(1) instanceof Constant(var value)
-                                    && (action.op() == Op.SET || value instanceof SetValue);
-            if (!isRepeatable
-                    || targets.get(i).steps().stream().anyMatch(Integer.class::isInstance)) {
-                return false;
-            }
-        }
-        return true;
-    }
-
     /// Returns the updated item, after checking its nesting and size.
     ///
     /// @param old the current item, or the key if there is none

@@ -177,7 +177,7 @@ record Batches(ItemStore store) {
         Function<Action, Outcome> read =
                 action ->
                         isConsistent(action.request().parameters())
-                                ? store.execute(call, action, false)
+                                ? store.readConsistently(call, action)
                                 : store.readEventually(
                                         call, action, new RequestAttempt(), item -> item);
         List<@Nullable Outcome> outcomes = new ArrayList<>();
@@ -208,9 +208,13 @@ record Batches(ItemStore store) {
         Capacity capacity = Capacity.of(call.input());
         CollectionMetrics collections = CollectionMetrics.of(call.input());
         List<Action> actions = bind(call, readWrites(call));
+        Retries retries = new Retries(store.backend(), call);
         ConcurrentActions writes = new ConcurrentActions(store.backend());
         List<@Nullable Outcome> outcomes =
-                writes.run(actions, action -> store.execute(call, action, capacity.isWanted()));
+                writes.run(
+                        actions,
+                        action ->
+                                store.outcomeOf(call, retries.write(action, capacity.isWanted())));
         List<Action> applied = new ArrayList<>();
         Map<String, List<Object>> unprocessed = new LinkedHashMap<>();
         for (int i = 0; i < actions.size(); i++) {

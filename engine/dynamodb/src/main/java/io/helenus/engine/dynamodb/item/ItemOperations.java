@@ -11,7 +11,6 @@ import io.helenus.engine.dynamodb.api.ValueErrors;
 import io.helenus.engine.dynamodb.expression.Expressions;
 import io.helenus.engine.dynamodb.table.ItemTables;
 import io.helenus.engine.types.item.InvalidItemException;
-import java.util.List;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -79,7 +78,7 @@ public final class ItemOperations {
                 };
         Outcome found =
                 isConsistent
-                        ? respond.apply(store.execute(call, action, false))
+                        ? respond.apply(store.readConsistently(call, action))
                         : store.readEventually(call, action, call.attempt(), respond);
         found.countRead(call);
     }
@@ -128,8 +127,8 @@ public final class ItemOperations {
         in.check();
         Action action = store.bind(call, read(kind, in));
         action.request().expressions().update().checkAssignedSize();
-        ActionTransaction transaction = new ActionTransaction(List.of(action), capacity.isWanted());
-        transaction.withInvocation(Retries.idOf(call, action));
+        ActionTransaction transaction =
+                new Retries(store.backend(), call).write(action, capacity.isWanted());
         return new ItemWrite(store, call, action, capacity, collections, out, transaction);
     }
 }

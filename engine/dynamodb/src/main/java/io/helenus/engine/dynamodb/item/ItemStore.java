@@ -63,11 +63,15 @@ record ItemStore(Backend backend, ItemTables tables) implements StatementDecoder
         return outcome;
     }
 
-    /// Executes one write or consistent read.
+    Outcome readConsistently(Call call, Action get) {
+        return outcomeOf(call, new ActionTransaction(List.of(get), false));
+    }
+
+    /// Executes a transaction of one action.
     ///
     /// @throws ApiException if its condition fails, or its result is no valid item
-    Outcome execute(Call call, Action action, boolean measures) {
-        TransactionResult result = execute(call, new ActionTransaction(List.of(action), measures));
+    Outcome outcomeOf(Call call, ActionTransaction transaction) {
+        TransactionResult result = execute(call, transaction);
         return Outcome.decode(result.result(), 1).getFirst().orThrow();
     }
 

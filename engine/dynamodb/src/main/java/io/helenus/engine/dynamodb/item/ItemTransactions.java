@@ -66,11 +66,11 @@ record ItemTransactions(ItemStore store) {
         }
         List<Action> actions = bind(call, requests);
         ActionTransaction transaction =
-                new ActionTransaction(actions, capacity.isWanted() || token != null)
-                        .withToken(
-                                token == null
-                                        ? Retries.tokenOf(call, requests)
-                                        : requestToken(token, call));
+                new Retries(store.backend(), call)
+                        .transaction(
+                                actions,
+                                capacity.isWanted() || token != null,
+                                token == null ? null : requestToken(token, call));
         TransactionResult result;
         try {
             result = store.execute(call, transaction);

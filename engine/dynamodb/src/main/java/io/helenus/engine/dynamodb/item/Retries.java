@@ -1,55 +1,72 @@
 package io.helenus.engine.dynamodb.item;
 
+import io.helenus.engine.cluster.FeatureLevel;
+import io.helenus.engine.dynamodb.api.Backend;
 import io.helenus.engine.dynamodb.api.Call;
 import io.helenus.engine.dynamodb.api.Invocation;
+import io.helenus.engine.replication.transaction.ClientAttempt;
 import io.helenus.engine.replication.transaction.InvocationId;
 import io.helenus.engine.replication.transaction.RequestToken;
 import io.helenus.engine.util.binary.Binary;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.List;
 import java.util.Objects;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// Decides which writes need a receipt for the retries of an SDK, and identifies them. Stateless.
+/// Identifies the writes of one call for the retries of an SDK. Immutable.
 final class Retries {
-    private Retries() {}
+    /// The same for each attempt; null if the request has no invocation id.
+    private final byte @Nullable [] identity;
 
-    /// For a write of one item; null if it needs no receipt.
-    static @Nullable InvocationId idOf(Call call, Action action) {
+    private final @Nullable ClientAttempt attempt;
+    private final boolean hasInlineReceipts;
+
+    Retries(Backend backend, Call call) {
         Invocation invocation = call.invocation();
-        if (invocation == null || isIdempotent(action.request())) {
-            return null;
-        }
-        // The statements of a PartiQL batch differ only in their items.
-        ByteWriter identity = identity(call, invocation);
-        Binary.writeUuid(identity, action.table().stored().id());
-        Binary.writeBytes(identity, action.key().partition());
-        Binary.writeBytes(identity, action.key().position());
-        return InvocationId.of(identity.toArray(), invocation.mayBeRetry());
-    }
-
-    /// For a transaction without a `ClientRequestToken`; null if it needs no receipt. The token covers the whole request, so no
-    /// other request can meet it.
-    static @Nullable RequestToken tokenOf(Call call, List<ItemRequest> requests) {
-        Invocation invocation = call.invocation();
-        return invocation == null || requests.stream().allMatch(Retries::isIdempotent)
-                ? null
-                : new RequestToken(identity(call, invocation).toArray(), new byte[0]);
-    }
-
-    /// Whether executing it twice leaves the same item, with the same response, as executing it once.
-    private static boolean isIdempotent(ItemRequest request) {
-        return request.expressions().condition() == null
-                && !request.returnsAttributes()
-                && request.expressions().update().isIdempotent();
+        identity = invocation == null ? null : identity(call, invocation);
+        attempt = invocation == null ? null : invocation.attempt();
+        hasInlineReceipts =
+                backend.cluster().state().featureLevel() < FeatureLevel.EXPIRING_RECEIPTS;
     }
 
     /// An SDK serializes a call once, so its retries have the same bytes.
-    private static ByteWriter identity(Call call, Invocation invocation) {
-        ByteWriter out = new ByteWriter(256);
+    private static byte[] identity(Call call, Invocation invocation) {
+        ByteWriter out = new ByteWriter(128);
         Binary.writeText(out, Objects.requireNonNullElse(call.caller().role(), ""));
         Binary.writeText(out, invocation.id());
         Binary.writeText(out, call.operation());
-        return out.writeBytes(RequestToken.sha256(call.body()));
+        return out.writeBytes(RequestToken.sha256(call.body())).toArray();
+    }
+
+    /// The write of one item, alone or in a batch.
+    ActionTransaction write(Action action, boolean measures) {
+        ActionTransaction write = new ActionTransaction(List.of(action), measures);
+        if (identity == null || attempt == null) {
+            return write;
+        }
+        ByteWriter ofItem = new ByteWriter(256).writeBytes(identity);
+        Binary.writeUuid(ofItem, action.table().stored().id());
+        Binary.writeBytes(ofItem, action.key().partition());
+        Binary.writeBytes(ofItem, action.key().position());
+        return write.withInvocation(InvocationId.of(ofItem.toArray(), attempt, hasInlineReceipts));
+    }
+
+    /// A transaction. Where its invocation id is not enough and the client has sent no token, the id is the token too.
+    ActionTransaction transaction(
+            List<Action> actions, boolean measures, @Nullable RequestToken token) {
+        ActionTransaction transaction = new ActionTransaction(actions, measures).withToken(token);
+        if (identity == null || attempt == null) {
+            return transaction;
+        }
+        UUID first = actions.getFirst().table().stored().id();
+        boolean isOfOneTable =
+                actions.stream().allMatch(each -> each.table().stored().id().equals(first));
+        if (token == null && (hasInlineReceipts || !isOfOneTable)) {
+            transaction.withToken(new RequestToken(identity, new byte[0]));
+        }
+        return hasInlineReceipts
+                ? transaction
+                : transaction.withInvocation(InvocationId.of(identity, attempt, false));
     }
 }

@@ -13,7 +13,7 @@
 ///
 /// | what | fields |
 /// |---|---|
-/// | forwarded statement | u8 255 · i64 schema epoch · u8 flags: 1 to measure capacity, 2 with an invocation id, from feature level 10 · with flag 2: 16 id, u8 1 if it may be a retry · for each action: text kind · text table · bytes item or key · bytes other parameters, both JSON |
+/// | forwarded statement | u8 255 · i64 schema epoch · u8 flags: 1 to measure capacity, 2 with an invocation id, from feature level 10 · with flag 2: 16 id, and u8 0 for a first attempt, 1 for a retry, or from level 11 u8 2, i32 attempt number, i32 signature, u32 date · for each action: text kind · text table · bytes item or key · bytes other parameters, both JSON |
 /// | result, also in a receipt | empty if there is nothing to report; or u8 1 if applied, else 0 · an outcome for each action |
 /// | outcome | u8 status · bytes attributes · text message · i32 size · u8 count · i32 write units of each index |
 ///
@@ -32,9 +32,9 @@
 /// # Retries
 ///
 /// `Retries` hashes an SDK's invocation id with the role and the bytes of the request, so an id reaches no other caller's receipt and
-/// stops no other write. Permissions are checked for each attempt. A write of one item passes the hash on as an
-/// [io.helenus.engine.replication.transaction.InvocationId], and a transaction without a token as its token. A write that has no
-/// condition, returns no values and whose update is idempotent gets neither.
+/// stops no other write. Permissions are checked for each attempt. Every write passes the hash on as an
+/// [io.helenus.engine.replication.transaction.InvocationId]; each item of a batch has its own. A transaction without a token also uses
+/// the hash as one if it has several tables, or below feature level 11.
 @NullMarked
 package io.helenus.engine.dynamodb.item;
 

@@ -23,6 +23,27 @@ final class DynamoBugs {
                             "storedReceipt(statement, services.wallMicros());",
                             "null;"),
                     KnownBug.of(
+                            "a DynamoDB batch ignores its invocation id",
+                            8_400_000_025L,
+                            "dynamodb-retries",
+                            "dynamodb/item/Batches.java",
+                            "retries.write(action, capacity.isWanted())",
+                            "retries.write(action, capacity.isWanted()).withInvocation(null)"),
+                    KnownBug.of(
+                            "two DynamoDB calls with one invocation id count as one",
+                            8_400_000_025L,
+                            "dynamodb-retries",
+                            "replication/transaction/ClientAttempt.java",
+                            "signature == stored.signature",
+                            "true"),
+                    KnownBug.of(
+                            "a late first attempt of a DynamoDB call misses an evicted receipt",
+                            8_400_000_036L,
+                            "dynamodb-retries",
+                            "replication/transaction/ReceiptFilter.java",
+                            "date <= evictedDate",
+                            "false"),
+                    KnownBug.of(
                             "a DynamoDB stream skips the record after a full page",
                             SEED,
                             "dynamodb-stream",

@@ -15,6 +15,9 @@ public final class ExtendedDraws {
     /// From here on, factors may be automatic, and some scenarios grow and shrink a cluster.
     public static final long FIRST_GROWTH_SEED = 8_300_000_000L;
 
+    /// From here on, DynamoDB clients may send invocation ids, with late and repeated attempts.
+    public static final long FIRST_RETRY_SEED = 8_400_000_000L;
+
     private ExtendedDraws() {}
 
     public static boolean applyTo(Plan plan) {

@@ -42,6 +42,9 @@ final class Call {
     @Nullable Long timestamp;
     boolean hasToken;
 
+    /// Of a call to the DynamoDB API; null if its client sends none.
+    @Nullable String invocationId;
+
     /// Of its coordinators, on a global table; null to choose by its rows.
     @Nullable String region;
 
@@ -69,9 +72,13 @@ final class Call {
         return timestamp == null ? query : query.timestamp(timestamp);
     }
 
-    /// A request token is forgotten once all its tables are wiped.
+    boolean isRetried() {
+        return hasToken || invocationId != null;
+    }
+
+    /// A request token, and below feature level 11 an invocation id, is forgotten once all its tables are wiped.
     boolean mayApplyAgain() {
-        return hasToken && rows.stream().allMatch(row -> row.table().isWipedDuring(access));
+        return isRetried() && rows.stream().allMatch(row -> row.table().isWipedDuring(access));
     }
 
     @Override

@@ -18,6 +18,7 @@ import io.helenus.test.simulation.cluster.client.Query;
 import io.helenus.test.simulation.cluster.client.Response;
 import io.helenus.test.simulation.cluster.model.Access;
 import io.helenus.test.simulation.cluster.model.Disturbance;
+import io.helenus.test.simulation.cluster.model.ExtendedDraws;
 import io.helenus.test.simulation.cluster.model.Observation;
 import io.helenus.test.simulation.machine.Chance;
 import io.helenus.test.simulation.machine.World;
@@ -54,11 +55,19 @@ public final class DynamoWorkload extends ListWorkload {
 
     private final boolean isGlobal =
             feature(DynamoRegions.NAME, DynamoRegions.probability(scenario.plan));
+
+    /// A change of scope leaves the receipts behind.
+    private final boolean hasRetries =
+            feature(
+                    DynamoRetries.NAME,
+                    scenario.plan.seed < ExtendedDraws.FIRST_RETRY_SEED || isGlobal ? 0 : 0.8);
+
     final DynamoRequests requests =
             new DynamoRequests(
                     statements, isGlobal ? ConsistencyLevel.LOCAL_QUORUM : ConsistencyLevel.QUORUM);
     private final DynamoRegions regions = new DynamoRegions(scenario, this, isGlobal, hasStream);
     private final DynamoClient client = regions.client;
+    private final DynamoRetries retries = new DynamoRetries(scenario, main, client);
     private final Set<String> indexes = new TreeSet<>();
     private @Nullable DynamoStream stream;
 
@@ -212,6 +221,10 @@ public final class DynamoWorkload extends ListWorkload {
     @Override
     void request(Chance chance) {
         ListRow row = anyRow(main, chance);
+        if (hasRetries && chance.happens(0.2)) {
+            retries.runEpisode(row.p(), chance);
+            return;
+        }
         if (hasTokenRaces
                 && chance.nextBoolean()) { // these meet in groups, also with their retries
             List<ListRow> rows =
@@ -234,6 +247,9 @@ public final class DynamoWorkload extends ListWorkload {
                                     new ListRow(main, row.p(), -1 - chance.nextInt(2)), chance);
                     default -> requests.update(row, chance.happens(0.3), chance.nextBoolean());
                 };
+        if (hasRetries && !call.appends.isEmpty() && chance.happens(0.8)) {
+            call.invocationId = "call" + call.appends.keySet();
+        }
         run(call, scenario.cluster.anyNode(chance), chance);
     }
 

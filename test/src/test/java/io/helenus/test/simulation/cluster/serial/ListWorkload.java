@@ -11,11 +11,13 @@ import io.helenus.test.simulation.cluster.SimulatedNode;
 import io.helenus.test.simulation.cluster.Violation;
 import io.helenus.test.simulation.cluster.client.Query;
 import io.helenus.test.simulation.cluster.client.Response;
+import io.helenus.test.simulation.cluster.client.SdkHeaders;
 import io.helenus.test.simulation.cluster.model.Access;
 import io.helenus.test.simulation.cluster.model.Disturbance;
 import io.helenus.test.simulation.cluster.model.Observation;
 import io.helenus.test.simulation.cluster.model.Workload;
 import io.helenus.test.simulation.machine.Chance;
+import io.helenus.test.simulation.machine.World;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -146,14 +148,14 @@ abstract class ListWorkload extends Workload {
         return run(call, node, chance);
     }
 
-    /// Sends a request. With a request token, it is retried after a failure and sometimes after a success.
+    /// Sends a request. With a request token or an invocation id, it is retried after a failure and sometimes after a success.
     final Response run(Call call, SimulatedNode coordinator, Chance chance) {
         lists.add(call);
         inFlight++;
         Outcome failed = Outcome.ABORTED;
         Response response;
         boolean isRetry = false;
-        int attemptsLeft = call.hasToken ? ATTEMPTS_MAX : 1;
+        int attemptsLeft = call.isRetried() ? ATTEMPTS_MAX : 1;
         do {
             if (isRetry) {
                 scenario.world.sleep(chance.spread(MILLI, 2 * SECOND));
@@ -161,6 +163,15 @@ abstract class ListWorkload extends Workload {
             SimulatedNode node =
                     route(call, isRetry ? scenario.cluster.anyNode(chance) : coordinator, chance);
             Query query = call.query().via(node);
+            if (call.invocationId != null) {
+                int attempt = ATTEMPTS_MAX - attemptsLeft + 1;
+                query.invokedAs(
+                        SdkHeaders.of(
+                                call.invocationId,
+                                attempt,
+                                "",
+                                World.instantOf(scenario.world.now())));
+            }
             call.access.sentTo(node);
             response = execute(query);
             if (!response.isOk() && !isRetry) {
@@ -192,7 +203,7 @@ abstract class ListWorkload extends Workload {
         call.access.finish(response.isOk() ? Access.Outcome.ACKNOWLEDGED : Access.Outcome.UNKNOWN);
         if (!response.isOk()) {
             call.outcome = ifFailed;
-            call.isInDoubt = !call.hasToken && response.failedWith(ErrorCode.CAS_WRITE_UNKNOWN);
+            call.isInDoubt = !call.isRetried() && response.failedWith(ErrorCode.CAS_WRITE_UNKNOWN);
             return;
         }
         boolean isApplied = call.decoder.test(response.rows());

@@ -11,6 +11,7 @@
 /// | `HotWorkload`, `HotFaults` | episodes of many requests to one partition, and the faults that aim at them |
 /// | `Lease`, `ListFeed`, `ListView` | the checks of an expiring cell, a change feed and a view |
 /// | `DynamoWorkload`, `DynamoRequests`, `DynamoItem`, `DynamoStream` | the same lists as items of the DynamoDB API |
+/// | `DynamoRetries` | late and repeated attempts, and colliding invocation ids |
 /// | `DynamoRegions` | makes that table global; cuts, clock skew and changes of its scope |
 /// | `PaxosFaults` | crashes and pauses between the phases of Paxos |
 @NullMarked

@@ -9,16 +9,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.util.json.Json;
+import io.helenus.test.simulation.cluster.SimulatedCluster;
 import io.helenus.test.simulation.cluster.SimulatedNode;
+import io.helenus.test.simulation.cluster.client.DynamoClient;
+import io.helenus.test.simulation.cluster.client.Query;
+import io.helenus.test.simulation.cluster.client.SdkHeaders;
 import io.helenus.test.simulation.cluster.directed.Directed;
 import io.helenus.test.simulation.cluster.directed.Script;
+import io.helenus.test.simulation.machine.World;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.IntFunction;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -123,6 +130,37 @@ final class ErasureTest {
         assertThat(script.finds(script.node(0), ALL, 1)).isTrue();
         assertThat(script.value(script.node(2), QUORUM, INSERT + " IF NOT EXISTS", 2, "again"))
                 .isEqualTo(true);
+    }
+
+    @Test
+    void theResultOfADynamoDbWriteExpires(Script script) {
+        script.settings.put("dynamodb_keyspace", SimulatedCluster.KEYSPACE);
+        script.start(3);
+        DynamoClient client = new DynamoClient(script.scenario);
+        client.insist(
+                "CreateTable {'TableName':'items','BillingMode':'PAY_PER_REQUEST','KeySchema':[{'AttributeName':'p','KeyType':'HASH'}],"
+                        + "'AttributeDefinitions':[{'AttributeName':'p','AttributeType':'S'}]}");
+        script.define("ALTER TABLE items WITH " + PURGED);
+        client.insist(
+                "PutItem {'TableName':'items','Item':{'p':{'S':'a'},'email':{'S':'%s'}}}"
+                        .formatted(marker("result")));
+        String delete =
+                "DeleteItem {'TableName':'items','Key':{'p':{'S':'a'}},'ReturnValues':'ALL_OLD'}";
+        Instant signed = World.instantOf(script.scenario.world.now());
+        IntFunction<String> attempt =
+                number ->
+                        client.execute(
+                                        new Query(QUORUM, delete)
+                                                .via(script.node(number))
+                                                .invokedAs(SdkHeaders.of("id", number, "", signed)))
+                                .rows()
+                                .toString();
+        assertThat(attempt.apply(1)).contains(marker("result"));
+        script.sleep(590 * SECOND);
+        assertThat(attempt.apply(2)).contains(marker("result"));
+
+        script.sleep((10 + LIMIT) * SECOND);
+        assertThat(found(script)).isEmpty();
     }
 
     @Test

@@ -5,6 +5,8 @@ import static io.helenus.engine.coordinator.ConsistencyLevel.QUORUM;
 import static io.helenus.test.simulation.machine.World.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.helenus.engine.cluster.FeatureLevel;
+import io.helenus.engine.cluster.messaging.MessagingVersion;
 import io.helenus.engine.cluster.messaging.Verb;
 import io.helenus.engine.dynamodb.api.Input;
 import io.helenus.engine.dynamodb.api.Invocation;
@@ -13,9 +15,14 @@ import io.helenus.test.simulation.cluster.SimulatedNode;
 import io.helenus.test.simulation.cluster.client.DynamoClient;
 import io.helenus.test.simulation.cluster.client.Query;
 import io.helenus.test.simulation.cluster.client.Response;
+import io.helenus.test.simulation.cluster.client.SdkHeaders;
 import io.helenus.test.simulation.cluster.directed.Directed;
 import io.helenus.test.simulation.cluster.directed.Script;
+import io.helenus.test.simulation.machine.World;
+import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
@@ -30,7 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class RetryTest {
     private static final int CLIENTS = 16;
 
-    /// Enough to move receipts out of the register several times.
+    /// Several times what a register's filter lists.
     private static final int CALLS = 160;
 
     private static final String CREATE =
@@ -42,6 +49,7 @@ final class RetryTest {
             "UpdateItem {%s,'UpdateExpression':'ADD n :n','ExpressionAttributeValues':{':n':{'N':'1'}},'ReturnValues':'UPDATED_NEW'}"
                     .formatted(KEY);
 
+    private final Map<String, Instant> signed = new HashMap<>();
     private Script script;
 
     private void start(Script script, int nodes) {
@@ -52,8 +60,14 @@ final class RetryTest {
         script.define();
     }
 
+    /// An attempt keeps its date, however late and however often it is sent.
+    private Instant sign(int call, int attempt) {
+        return signed.computeIfAbsent(
+                call + "/" + attempt, _ -> World.instantOf(script.scenario.world.now()));
+    }
+
     private Response send(SimulatedNode node, String request, int call, int attempt) {
-        Invocation invocation = new Invocation("call" + call, "attempt=" + attempt + "; max=10");
+        Invocation invocation = SdkHeaders.of("call" + call, attempt, "", sign(call, attempt));
         return new DynamoClient(script.scenario)
                 .execute(new Query(QUORUM, request).via(node).invokedAs(invocation));
     }
@@ -108,7 +122,7 @@ final class RetryTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 4})
-    void aBusyItemKeepsEveryResultInASmallRegister(int nodes, Script script) {
+    void aBusyItemKeepsEveryResultWithSmallMessages(int nodes, Script script) {
         start(script, nodes);
         List<Integer> first = addAll(0, CALLS, 1);
         assertThat(first).doesNotHaveDuplicates();
@@ -140,23 +154,90 @@ final class RetryTest {
         assertThat(counter()).isEqualTo(CALLS);
     }
 
-    /// A few retries leave stubs in the register. Many make all first attempts read their overflow registers.
     @ParameterizedTest
     @ValueSource(ints = {8, 100})
     void aFirstAttemptThatArrivesAfterItsRetryIsNotApplied(int retries, Script script) {
         start(script, 4);
+        IntStream.range(0, retries).forEach(call -> sign(call, 1));
         List<Integer> retried = addAll(0, retries, 2);
         addAll(retries, CALLS, 1);
         assertThat(addAll(0, retries, 1)).isEqualTo(retried);
         assertThat(counter()).isEqualTo(retries + CALLS);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1, 4})
+    void aCopyOfAFirstAttemptIsRecognizedOnABusyItem(int nodes, Script script) {
+        start(script, nodes);
+        List<Integer> first = addAll(0, CALLS, 1);
+        assertThat(addAll(0, CALLS, 1)).isEqualTo(first);
+        script.sleep(300 * SECOND);
+        addAll(CALLS, CALLS, 1);
+        assertThat(addAll(0, CALLS, 1)).isEqualTo(first);
+        assertThat(counter()).isEqualTo(2 * CALLS);
+    }
+
+    /// Its first retry has the number 1, and a later date.
     @Test
-    void aFailedConditionOfARetryStopsItsFirstAttempt(Script script) {
+    void aClientMayCountFromZero(Script script) {
+        start(script, 4);
+        List<Integer> first = addAll(0, CALLS, 0);
+        script.sleep(5 * SECOND);
+        addAll(CALLS, CALLS, 1);
+        assertThat(addAll(0, CALLS, 1)).isEqualTo(first);
+    }
+
+    @Test
+    void aRetryFindsItsReceiptDuringAndAfterAnUpgrade(Script script) {
+        script.version =
+                node ->
+                        node.equals(script.node(0))
+                                ? MessagingVersion.OLDEST_PEER
+                                : MessagingVersion.CURRENT;
+        start(script, 3);
+        List<Integer> first = addAll(0, CALLS, 1);
+        assertThat(addAll(0, CALLS, 2)).isEqualTo(first);
+
+        script.stop(script.node(0));
+        script.version = _ -> MessagingVersion.CURRENT;
+        script.startAll();
+        script.awaitMoment(
+                "the new level",
+                () ->
+                        script.nodes().stream()
+                                .allMatch(node ->
+                                        node.node().cluster().state().featureLevel()
+                                                == FeatureLevel.CURRENT));
+        List<Integer> second = addAll(CALLS, CALLS, 1);
+        assertThat(addAll(0, CALLS, 3)).isEqualTo(first);
+        assertThat(addAll(CALLS, CALLS, 2)).isEqualTo(second);
+        assertThat(counter()).isEqualTo(2 * CALLS);
+    }
+
+    @Test
+    void aCancelledRetryOfATransactionStopsItsFirstAttempt(Script script) {
+        start(script, 4);
+        String transaction =
+                "TransactWriteItems {'ClientRequestToken':'t','TransactItems':[{'Delete':{%s,'ConditionExpression':'attribute_exists(n)'}}]}"
+                        .formatted(KEY);
+        sign(0, 1);
+        Response retry = send(transaction, 0, 2);
+        assertThat(retry.toString()).contains("TransactionCanceled");
+        assertThat(returned(send(ADD, 1, 1))).isOne();
+        assertThat(send(transaction, 0, 1).rows()).isEqualTo(retry.rows());
+        assertThat(counter()).isOne();
+        // Another call with the token is evaluated, as in DynamoDB.
+        assertThat(send(transaction, 2, 1).toString()).doesNotContain("TransactionCanceled");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void aFailedConditionStopsALateFirstAttempt(int attempt, Script script) {
         start(script, 4);
         String ifExists =
                 ADD.replace("'Return", "'ConditionExpression':'attribute_exists(n)','Return");
-        Response retry = send(ifExists, 0, 2);
+        sign(0, 1);
+        Response retry = send(ifExists, 0, attempt);
         assertThat(retry.toString()).contains("ConditionalCheckFailed");
         assertThat(returned(send(ADD, 1, 1))).isOne();
         assertThat(send(ifExists, 0, 1).rows()).isEqualTo(retry.rows());
@@ -166,6 +247,7 @@ final class RetryTest {
     @Test
     void concurrentAttemptsAreAppliedOnce(Script script) {
         start(script, 4);
+        IntStream.range(0, CALLS).forEach(call -> sign(call, 1));
         List<Response> responses = sendAll(2 * CALLS, i -> send(ADD, i / 2, 1 + i % 2));
         for (int i = 0; i < responses.size(); i += 2) {
             assertThat(returned(responses.get(i))).isEqualTo(returned(responses.get(i + 1)));
@@ -198,18 +280,18 @@ final class RetryTest {
     }
 
     @Test
-    void receiptsEndWithATruncationAndAfterTenMinutes(Script script) {
+    void receiptsOutlastATruncationAndEndAfterTenMinutes(Script script) {
         start(script, 1);
         SimulatedNode node = script.node(0);
-        addAll(0, CALLS, 1);
+        int first = addAll(0, CALLS, 1).get(5);
         script.define("TRUNCATE items");
-        assertThat(returned(send(ADD, 5, 2))).isOne();
+        assertThat(returned(send(ADD, 5, 2))).isEqualTo(first);
 
         int before = registers(node);
         script.sleep(590 * SECOND);
-        assertThat(returned(send(ADD, 5, 3))).isOne();
+        assertThat(returned(send(ADD, 5, 3))).isEqualTo(first);
         script.sleep(20 * SECOND);
-        assertThat(returned(send(ADD, 5, 4))).isEqualTo(2);
+        assertThat(returned(send(ADD, 5, 4))).isOne();
         assertThat(before).isGreaterThan(CALLS / 2);
         assertThat(registers(node)).isLessThan(5);
     }
