@@ -331,6 +331,9 @@ step_throughput_caps() { test/dynamodb/throughput_caps.py; }
 extended_step trigger 900 'a Lambda handler gets every change of a stream, with a node and an instance of the trigger killed'
 step_trigger() { test/trigger/failover.py; }
 
+extended_step trigger-partition 600 'the handler of a trigger ends equal to the table, with one of three nodes cut off for a minute'
+step_trigger_partition() { test/trigger/partition.py; }
+
 extended_step trigger-regions 300 'a trigger delivers the records of GetRecords in each region of a global table'
 step_trigger_regions() { test/trigger/regions.py; }
 
