@@ -68,7 +68,7 @@ step_prerequisites() {
   for name in shellcheck flake8 mypy golang-go golang-github-gocql-gocql-dev python3-cassandra python3-lz4 \
     python3-pytest qemu-user-static python3-yaml curl debootstrap iproute2 openssl util-linux chromium \
     prometheus openjdk-17-jdk-headless python3-pexpect python3-pyte less xfsprogs e2fsprogs python3-boto3 \
-    gcc libc6-dev; do
+    gcc libc6-dev iso-codes; do
     dpkg-query -W -f '${db:Status-Status}\n' "$name" 2>/dev/null | grep -qx installed || missing+=("$name")
   done
   if [ ${#missing[@]} -gt 0 ]; then
@@ -253,6 +253,9 @@ step_scaling() { test/cluster/scaling.py; }
 extended_step handover 900 'joins, a decommission and replacements in steps, under four drivers'
 step_handover() { test/cluster/handover.py; }
 
+extended_step client-clocks 900 'four drivers with wrong and jumping clocks take turns on the same rows'
+step_client_clocks() { test/cluster/client_clocks.py offsets jumps retry outage; }
+
 extended_step growth 1200 'one node grows to five and shrinks back, and each node is erased at each size'
 step_growth() { test/dynamodb/growth.py; }
 
@@ -345,6 +348,9 @@ step_cold() { test/cluster/cold.py --network 127.0.41; }
 
 extended_step kafka 1200 'the connector in a Kafka Connect worker, with a node and the worker killed'
 step_kafka() { test/cluster/kafka_connect.py; }
+
+extended_step kafka-partition 900 'a sink of the connector equals its table after a node was cut off for a minute'
+step_kafka_partition() { test/cluster/kafka_partition.py; }
 
 extended_step large-requests 600 'generated requests with enlarged parts, on a small heap'
 step_large_requests() { test/cluster/large_requests.py; }

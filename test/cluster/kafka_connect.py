@@ -23,7 +23,7 @@ from contextlib import suppress
 from typing import Any
 
 from harness import ROOT, Server, helenus, say, wait_until, workspace
-from kafka_harness import TYPES, Kafka
+from kafka_harness import TYPES, Kafka, build_kafka
 from kafka_sinks import COLUMNS, by_position, in_order, table_rows
 
 from cassandra import ConsistencyLevel, DriverException
@@ -338,7 +338,8 @@ with workspace() as (work, cleanup):
     helenus("security", "init", "--dir", work / "security", "--hosts", ",".join(hosts))
     nodes = [Server(cleanup, work, host) for host in hosts]
     starting = list(map(spawn, nodes[:3]))
-    kafka = Kafka(cleanup, work, f"{options.network}.9", options.kafka)
+    build_kafka(options.kafka)
+    kafka = Kafka(cleanup, work, f"{options.network}.9")
     for server in starting:
         server.ready()
     session = connect()

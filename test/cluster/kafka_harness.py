@@ -14,6 +14,7 @@ from typing import Any
 
 from harness import HTTP, ROOT, USER_HOME, wait_until
 
+CLASSPATH = ROOT / "test/kafka/target/classpath"
 UUID = "50554d6e-29bb-11e5-b345-feff819cdc9f"
 # CQL type and value; Connect's schema name or type, and the JSON converter's value.
 TYPES: list[tuple[str, str, str, object]] = [
@@ -48,12 +49,19 @@ def maven(*arguments: str) -> None:
     subprocess.run(["mvn", "-q", *arguments], cwd=ROOT, env=os.environ | USER_HOME, check=True, timeout=900)
 
 
+def build_kafka(version: str | None = None) -> None:
+    """Builds the connector's archive and resolves Kafka's libraries, which may need the network."""
+    maven("-Pdist", "-pl", "tools/kafka", "package")
+    maven("-f", "test/kafka", "dependency:build-classpath", f"-Dmdep.outputFile={CLASSPATH}",
+          *([f"-Dkafka.version={version}"] if version else []))
+
+
 class Kafka:
-    def __init__(self, cleanup: ExitStack, work: Path, address: str, version: str | None) -> None:
+    """Call build_kafka first."""
+
+    def __init__(self, cleanup: ExitStack, work: Path, address: str) -> None:
         self.cleanup, self.work, self.address = cleanup, work, address
-        maven("-Pdist", "-pl", "tools/kafka", "package")
-        maven("-f", "test/kafka", "dependency:build-classpath", f"-Dmdep.outputFile={work}/classpath",
-              *([f"-Dkafka.version={version}"] if version else []))
+        self.classpath = CLASSPATH.read_text()
         archive = max((ROOT / "tools/kafka/target").glob("*.zip"), key=os.path.getmtime)
         with zipfile.ZipFile(archive) as plugin:
             plugin.extractall(work / "plugins")
@@ -76,7 +84,7 @@ class Kafka:
                 ["java", "-Xms256m", "-Xmx512m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC",
                  "-Dfile.encoding=UTF-8", "-Dstdout.encoding=UTF-8",
                  "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn",
-                 "-cp", (self.work / "classpath").read_text(), *arguments], stdout=out, stderr=err)
+                 "-cp", self.classpath, *arguments], stdout=out, stderr=err)
         self.cleanup.enter_context(process)
         self.cleanup.callback(process.kill)
         return process

@@ -13,9 +13,13 @@ PREFIX = "127.0.34."
 UNUSED_MAC = "02:00:00:00:ff:ff"
 
 
+def is_in_private_network() -> bool:
+    return os.environ.get("HELENUS_NAMESPACE_PID") == str(os.getpid())
+
+
 def enter_private_network(prefix: str = PREFIX) -> None:
     """Restarts the script in a network namespace that has only a bridge, at the address 254."""
-    if os.environ.get("HELENUS_NAMESPACE_PID") != str(os.getpid()):
+    if not is_in_private_network():
         helenus("version")  # a build may need the real network
         os.environ.update(HELENUS_NAMESPACE_PID=str(os.getpid()), HELENUS_BUILDING="1",
                           PATH=os.environ["PATH"] + ":/usr/sbin:/sbin")

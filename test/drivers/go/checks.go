@@ -439,6 +439,10 @@ func main() {
 	if os.Args[1] == "--steady" {
 		sendSteadily(os.Args[2])
 	}
+	if os.Args[1] == "--clock" {
+		writeWithClock(os.Args[2])
+		return
+	}
 	if os.Args[1] == "--follow" {
 		followFeeds(os.Args[2])
 		return

@@ -3,6 +3,7 @@
 # Installs what is missing. Prints "N passed, N failed" and exits with 1 if any check failed.
 # With --logins FILE it tries the logins of test/cluster/secure_clients.py instead,
 # with --follow HOST it is a consumer of test/cluster/shared/test_changes.py,
+# with --clock HOST a client of test/cluster/client_clocks.py,
 # and with --steady HOST the load of test/cluster/steady_clients.py.
 set -euo pipefail
 if (($# != 2)); then

@@ -3,6 +3,7 @@
 # Installs what is missing. Prints "N passed, N failed" and exits with 1 if any check failed.
 # With --logins FILE it tries the logins of test/cluster/secure_clients.py instead,
 # with --follow HOST it is a consumer of test/cluster/shared/test_changes.py,
+# with --clock HOST a client of test/cluster/client_clocks.py,
 # and with --steady HOST the load of test/cluster/steady_clients.py.
 set -euo pipefail
 if (($# != 2)); then
@@ -27,6 +28,8 @@ if [ "$1" = --logins ]; then
     exec "$python" "$here/logins.py" "$2"
 elif [ "$1" = --steady ]; then
     exec "$python" "$here/steady.py" "$2"
+elif [ "$1" = --clock ]; then
+    exec "$python" "$here/clock.py" "$2"
 elif [ "$1" = --follow ]; then
     exec "$python" "$here/follow.py" "$2"
 fi
