@@ -109,6 +109,7 @@
     <assertj.version>3.27.7</assertj.version>
     <!-- Do not upgrade: later versions are reported to have other terms of use. -->
     <jqwik.version>1.9.3</jqwik.version>
+    <jcip-annotations.version>1.0-1</jcip-annotations.version>
     <archunit.version>1.5.1</archunit.version>
     <lincheck.version>3.7</lincheck.version>
     <jmh.version>1.37</jmh.version>
@@ -484,6 +485,11 @@
         <groupId>net.jqwik</groupId>
         <artifactId>jqwik</artifactId>
         <version>${jqwik.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.github.stephenc.jcip</groupId>
+        <artifactId>jcip-annotations</artifactId>
+        <version>${jcip-annotations.version}</version>
       </dependency>
       <dependency>
         <groupId>com.tngtech.archunit</groupId>
