@@ -151,7 +151,12 @@ final class NodeIdentityTest {
                         assertThat(node.count("ks.t", ConsistencyLevel.ONE)).isEqualTo(rows);
                         return null;
                     } catch (CqlException e) {
-                        return e.getMessage();
+                        return "%s; epoch %s has %s, and gossip sees %s"
+                                .formatted(
+                                        e.getMessage(),
+                                        node.state().epoch(),
+                                        node.state().nodes().values(),
+                                        node.gossip().live());
                     }
                 });
     }

@@ -41,7 +41,7 @@ record Replication(ClusterState state, ReplicationGroup group) {
                 && state.nodes().keySet().equals(other.state.nodes().keySet());
     }
 
-    /// The fewest replicas that any token has, or is about to have.
+    /// The fewest replicas that any token has now, or after the change in progress.
     int leastReplicas() {
         Placement placement = placement();
         return IntStream.range(0, placement.rangeCount())
