@@ -3,7 +3,8 @@
 
 With --baseline, a node of that release gets the same rows in alternating slices. With --processors, the node
 sizes its pools as on a host with that many, and the busiest thread's share limits the cores that one table
-can use. The rows have 100 bytes, and arrive in batches of 128 on each connection. Linux only."""
+can use. With --replicas, that many nodes each store every row, and writes use QUORUM. The rows have 100
+bytes, and arrive in batches of 128 on each connection. Linux only."""
 
 import argparse
 import os
@@ -18,22 +19,24 @@ from pathlib import Path
 from nodes import LAUNCHER, Cql, admin, cpu_nanos, release_launcher, start_node
 
 IN_FLIGHT, SLICE_ROWS, SENSORS = 128, 1 << 16, 1_000
-ONE, RESULT, EXECUTE = 1, 8, 10
+ONE, QUORUM, RESULT, EXECUTE = 1, 4, 8, 10
 RESPONSE_BYTES = 13
 STRATEGIES = {"series": "TimeWindowCompactionStrategy", "random": "SizeTieredCompactionStrategy"}
 SEPARATE = "helenus-commitl"  # the agents, each of which has a job of its own
 
 
-class Node:
-    def __init__(self, address: str, pid: int, table: str, connections: int) -> None:
-        self.address, self.pid = address, pid
-        self.clients = [Cql(address) for _ in range(connections)]
+class Cluster:
+    def __init__(self, pids: dict[str, int], table: str, has_feed: bool, connections: int) -> None:
+        self.addresses, self.pids = list(pids), list(pids.values())
+        self.clients = [Cql(self.addresses[number % len(pids)]) for number in range(connections)]
         first = self.clients[0]
         first.query("CREATE KEYSPACE b WITH replication ="
-                    " {'class': 'SimpleStrategy', 'replication_factor': 1}", ONE)
+                    f" {{'class': 'SimpleStrategy', 'replication_factor': {len(pids)}}}", ONE)
         first.query("CREATE TABLE b.t (k bigint, at bigint, v blob, PRIMARY KEY (k, at))"
-                    f" WITH compaction = {{'class': '{STRATEGIES[table]}'}}", ONE)
-        self.statement = first.prepare("INSERT INTO b.t (k, at, v) VALUES (?, ?, ?)")[2:]
+                    f" WITH compaction = {{'class': '{STRATEGIES[table]}'}}"
+                    + (" AND cdc = {'enabled': true}" if has_feed else ""), ONE)
+        for client in self.clients:
+            self.statement = client.prepare("INSERT INTO b.t (k, at, v) VALUES (?, ?, ?)")[2:]
         self.last: dict[Path, int] = {}
         self.nanos: Counter[Path] = Counter()
         self.names: dict[Path, str] = {}
@@ -50,7 +53,7 @@ class Node:
 
     def sample(self) -> None:
         """Often, because idle threads end."""
-        for thread, nanos in cpu_nanos([self.pid]).items():
+        for thread, nanos in cpu_nanos(self.pids).items():
             try:
                 self.names[thread] = (thread / "comm").read_text().strip()
             except OSError:
@@ -59,12 +62,13 @@ class Node:
             self.last[thread] = nanos
 
     def settle(self) -> None:
-        admin(self.address, "flush", {"keyspace": "b"})
+        for address in self.addresses:
+            admin(address, "flush", {"keyspace": "b"})
         while True:
             time.sleep(0.5)
             self.sample()
-            state = admin(self.address, "compactions")
-            if not state["running"] and not state["pending"]:
+            states = [admin(address, "compactions") for address in self.addresses]
+            if not any(state["running"] or state["pending"] for state in states):
                 return
 
     def report(self, label: str, rows: int) -> None:
@@ -84,7 +88,7 @@ def encode(statement: bytes, table: str, first_row: int, rng: random.Random) -> 
     """EXECUTE frames with a client timestamp, as drivers send them. Half of each value is random."""
     frame = struct.Struct(">BBhBiH16sHBHiqiqi100sq")
     now = time.time_ns() // 1_000
-    frames = [frame.pack(4, 0, row % IN_FLIGHT, EXECUTE, frame.size - 9, 16, statement, ONE, 0x21, 3,
+    frames = [frame.pack(4, 0, row % IN_FLIGHT, EXECUTE, frame.size - 9, 16, statement, QUORUM, 0x21, 3,
                          8, row % SENSORS if table == "series" else row, 8, row, 100, rng.randbytes(50),
                          now + row - first_row)
               for row in range(first_row, first_row + SLICE_ROWS)]
@@ -96,6 +100,8 @@ def main() -> None:
     parser.add_argument("--table", choices=STRATEGIES, default="series")
     parser.add_argument("--baseline", help="a release, a commit or a checkout")
     parser.add_argument("--processors", type=int)
+    parser.add_argument("--replicas", type=int, default=1)
+    parser.add_argument("--feed", action="store_true", help="give the table a change feed")
     parser.add_argument("--connections", type=int, default=2)
     parser.add_argument("--slices", type=int, default=100, help=f"of {SLICE_ROWS} rows; half as many warm up")
     parser.add_argument("--set", action="append", default=[], help="a setting of the nodes")
@@ -109,10 +115,11 @@ def main() -> None:
                                           + os.getenv("HELENUS_JVM_OPTS", ""))
     with tempfile.TemporaryDirectory() as work, ExitStack() as stack:
         nodes = []
-        for number, launcher in enumerate(launchers.values(), 1):
-            address = f"{given.network}.{number}"
-            pid = start_node(stack, launcher, Path(work), address, address, *given.set)
-            nodes.append(Node(address, pid, given.table, given.connections))
+        for number, launcher in enumerate(launchers.values()):
+            addresses = [f"{given.network}.{number * given.replicas + n + 1}" for n in range(given.replicas)]
+            pids = {address: start_node(stack, launcher, Path(work), address, addresses[0], *given.set)
+                    for address in addresses}
+            nodes.append(Cluster(pids, given.table, given.feed, given.connections))
         rng = random.Random(1)
         for phase in (range(-given.slices // 2, 0), range(given.slices)):
             for node in nodes:
