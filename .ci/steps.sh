@@ -254,7 +254,7 @@ extended_step handover 900 'joins, a decommission and replacements in steps, und
 step_handover() { test/cluster/handover.py; }
 
 extended_step client-clocks 900 'four drivers with wrong and jumping clocks take turns on the same rows'
-step_client_clocks() { test/cluster/client_clocks.py offsets jumps retry outage; }
+step_client_clocks() { test/cluster/client_clocks.py; }
 
 extended_step growth 1200 'one node grows to five and shrinks back, and each node is erased at each size'
 step_growth() { test/dynamodb/growth.py; }

@@ -198,6 +198,10 @@
 # native_transport_stalled_timeout: 1m
 # native_transport_idle_timeout: 0s
 
+# Translate the default timestamps that drivers send to this node's clock (manual/cql/timestamps.md). With false
+# they are stored as they are, so a client with a wrong clock loses writes or hides those of others.
+# correct_client_clocks: true
+
 # The I/O transport for client and internode sockets (auto, epoll, io_uring or nio), and the number of
 # event loop threads, by default one per processor.
 # native_transport_io: auto
@@ -431,7 +435,7 @@
 # collection_size_fail_threshold: -1
 
 # How far the timestamp of a write may be ahead of, or behind, the coordinator's clock, such as 1h; at least 1s.
-# maximum_timestamp_fail_threshold also applies to superusers. With -1, a driver's clock may be ahead by any time too.
+# maximum_timestamp_fail_threshold also applies to superusers. 
 # maximum_timestamp_warn_threshold: -1
 # maximum_timestamp_fail_threshold: 3d
 # minimum_timestamp_warn_threshold: -1

@@ -42,7 +42,9 @@ public enum StateKey {
     /// The disk space that cleanup has freed during the topology operation in progress. Absent or empty without one.
     FREED_SPACE(19),
     /// How long the node's writes can take. Absent on releases up to 2.0.
-    WRITE_TIMEOUTS(20);
+    WRITE_TIMEOUTS(20),
+    /// The offsets by which the node corrects the clocks of clients. Absent until there is one.
+    CLOCK_OFFSETS(21);
 
     private static final StateKey[] BY_NUMBER = new StateKey[values().length + 1];
 

@@ -246,6 +246,8 @@ public final class Setting<T> {
                     "native_transport_idle_timeout",
                     durations(Duration.ZERO, Duration.ofDays(1)),
                     Duration.ZERO);
+    public static final Setting<Boolean> CORRECT_CLIENT_CLOCKS =
+            of("correct_client_clocks", booleans(), true);
     public static final Setting<IoTransport> NATIVE_TRANSPORT_IO =
             of("native_transport_io", constants(IoTransport.class), IoTransport.AUTO);
     public static final Setting<Integer> NATIVE_TRANSPORT_EVENT_LOOPS =

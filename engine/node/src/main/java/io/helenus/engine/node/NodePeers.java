@@ -122,10 +122,11 @@ final class NodePeers implements NodeService {
         allListeners.addAll(listeners);
         HintBacklogs backlogs = newHintBacklogs(node);
         PeerTimeouts timeouts = agreed.writeBarrier().peerTimeouts();
-        allListeners.addAll(List.of(backlogs, timeouts));
+        allListeners.addAll(List.of(backlogs, timeouts, ports.clockOffsets));
+        ports.clockOffsets.onChange(() -> withGossip(GossipService::publish));
         viewBuilds.gossipWith(this::withGossip);
         List<LocalState> allStates = new ArrayList<>(states);
-        allStates.addAll(List.of(node.health(), backlogs, timeouts));
+        allStates.addAll(List.of(node.health(), backlogs, timeouts, ports.clockOffsets));
         NodeInternode.Identity identity = newIdentity(node, local, viewBuilds, allStates);
         RangeMovements moves = newMovements(node, pacer);
         agreed.membership().movesRowsWith(moves, () -> NodeFollowUps.handOver(node));

@@ -3,6 +3,7 @@ package io.helenus.engine.node;
 import static io.helenus.engine.node.service.ShutdownPhase.RESOURCES;
 
 import io.helenus.engine.cluster.fairness.ServiceLevelScheduler;
+import io.helenus.engine.config.Setting;
 import io.helenus.engine.dynamodb.DynamoServer;
 import io.helenus.engine.node.environment.NodeEnvironment;
 import io.helenus.engine.node.monitoring.NodeMonitoring;
@@ -10,6 +11,7 @@ import io.helenus.engine.node.options.NodeOptions;
 import io.helenus.engine.node.service.ClientService;
 import io.helenus.engine.node.service.NodeParts;
 import io.helenus.engine.node.threads.NodeLoops;
+import io.helenus.engine.query.ClockOffsets;
 import io.helenus.engine.query.RequestHandler;
 import io.helenus.engine.server.transport.NativeServer;
 import io.helenus.engine.server.transport.ServerEvent;
@@ -21,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// The parts of a node's ports that exist before its data is read: TLS, the event loops, the metrics port, and the slot
 /// for the native protocol server. The thread that starts the node makes all changes; any thread reads.
 final class NodePorts {
+    final ClockOffsets clockOffsets = new ClockOffsets();
     private final NodeOptions options;
     private final NodeLoops loops;
     private final NodeMonitoring monitoring;
@@ -71,6 +74,10 @@ final class NodePorts {
                             scheduler,
                             statements,
                             opened.environment().nanoTime(),
+                            options.settings().get(Setting.CORRECT_CLIENT_CLOCKS)
+                                    ? opened.timing().wallMicros()
+                                    : null,
+                            clockOffsets,
                             address,
                             dynamo);
         }

@@ -175,6 +175,9 @@ public final class SimulatedNode {
         values.put("rack", rack);
         values.put("native_transport_io", "nio");
         values.put("start_metrics", "false");
+        values.put(
+                "correct_client_clocks",
+                "false"); // the models identify a write by the timestamp that they choose
         if (scenario.plan.hasFeature("fragments")) {
             values.put("memtable_flush_writers", "3");
             values.put("max_subcompactions", "2");

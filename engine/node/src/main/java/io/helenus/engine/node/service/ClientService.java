@@ -4,6 +4,7 @@ import io.helenus.engine.cluster.fairness.ServiceLevelScheduler;
 import io.helenus.engine.dynamodb.DynamoServer;
 import io.helenus.engine.node.threads.NodeLoops;
 import io.helenus.engine.node.threads.RequestThreads;
+import io.helenus.engine.query.ClockOffsets;
 import io.helenus.engine.query.RequestHandler;
 import io.helenus.engine.query.clients.ClientPortView;
 import io.helenus.engine.server.admin.service.ClientPort;
@@ -12,6 +13,7 @@ import io.helenus.engine.server.transport.NativeServer;
 import io.helenus.engine.server.transport.ServerEvent;
 import io.helenus.engine.server.transport.TransportOptions;
 import io.helenus.engine.util.clock.MonotonicClock;
+import io.helenus.engine.util.clock.WallClock;
 import io.helenus.engine.util.statements.StatementStatistics;
 import io.helenus.engine.util.throttle.LatencyCounts;
 import io.helenus.engine.util.tls.TlsServer;
@@ -39,6 +41,8 @@ public final class ClientService implements ClientPort, AutoCloseable {
     private final ServiceLevelScheduler scheduler;
     private final StatementStatistics statements;
     private final MonotonicClock nanoTime;
+    private final @Nullable WallClock timestampClock;
+    private final ClockOffsets clockOffsets;
     private final @Nullable DynamoServer dynamo;
     private @Nullable InetSocketAddress address; // guarded by this; keeps the first start's port
     private boolean closed; // guarded by this
@@ -55,6 +59,8 @@ public final class ClientService implements ClientPort, AutoCloseable {
             ServiceLevelScheduler scheduler,
             StatementStatistics statements,
             MonotonicClock nanoTime,
+            @Nullable WallClock timestampClock,
+            ClockOffsets clockOffsets,
             @Nullable InetSocketAddress address,
             @Nullable DynamoServer dynamo) {
         this.transport = transport;
@@ -66,6 +72,8 @@ public final class ClientService implements ClientPort, AutoCloseable {
         this.scheduler = scheduler;
         this.statements = statements;
         this.nanoTime = nanoTime;
+        this.timestampClock = timestampClock;
+        this.clockOffsets = clockOffsets;
         this.address = address;
         this.dynamo = dynamo;
     }
@@ -100,6 +108,7 @@ public final class ClientService implements ClientPort, AutoCloseable {
         started.chargeTo(readers.budget());
         started.scheduleWith(scheduler);
         started.recordIn(statements);
+        started.correctTimestampsTo(timestampClock, clockOffsets);
         address = started.start(address, loops.get());
         server = started;
         LOG.info("Listening for clients on {} using {}", address, started.transport());

@@ -142,11 +142,6 @@ public final class Worker implements AutoCloseable {
         }
     }
 
-    /// See [Guardrails#limitsTimestamps].
-    public boolean limitsTimestamps() {
-        return guardrails.limitsTimestamps();
-    }
-
     private static long nowSeconds(Request request, long micros) {
         return request.nowInSeconds != Request.NO_NOW
                 ? request.nowInSeconds

@@ -63,11 +63,6 @@ public final class Guardrails {
         return current == null ? null : new GuardrailCheck(this, current, client, role);
     }
 
-    /// Whether `maximum_timestamp_fail_threshold` is set.
-    public boolean limitsTimestamps() {
-        return aheadMicrosMax != Threshold.NONE;
-    }
-
     /// Applies `maximum_timestamp_fail_threshold` to a timestamp that a client has sent. It is on by default, and applies
     /// to superusers too, so it is not part of a [GuardrailCheck]. All times are microseconds.
     public void checkTimestamp(

@@ -71,7 +71,7 @@ public final class WriteExecution {
     private final PartitionAdmission admission;
     private final ThroughputCaps caps;
     private final DiskAdmission diskSpace;
-    private final DriverTimestamps driverTimestamps;
+
     private final BatchRun.Shared runs;
     private final TransactionRunner transactions;
 
@@ -92,7 +92,7 @@ public final class WriteExecution {
         this.admission = admission;
         caps = replication.throughputCaps;
         diskSpace = new DiskAdmission(disks, replication.calls.failures());
-        driverTimestamps = new DriverTimestamps(authorizer);
+
         runs = new BatchRun.Shared(replication, wallMicros, clock, meter, admission);
         transactions = new TransactionRunner(replication, admission, authorizer);
     }
@@ -138,10 +138,7 @@ public final class WriteExecution {
         }
         long begun = wallMicros.getAsLong();
         long now = worker.startEvaluation(request, values, begun);
-        if (!request.client.driverClock().isOnTime(request.defaultTimestamp, begun)
-                && !checkDriverTimestamp(worker, write, request, begun)) {
-            return request.restart(Reason.DISK);
-        }
+        limitDefaultTimestamp(worker, write, request, begun);
         long timestamp =
                 request.defaultTimestamp != Request.NO_TIMESTAMP
                         ? request.defaultTimestamp
@@ -180,32 +177,32 @@ public final class WriteExecution {
         return Outcome.DONE;
     }
 
-    /// See [DriverTimestamps#check].
-    private boolean checkDriverTimestamp(
+    /// A default timestamp can be in the future if the application has chosen it. The worker's evaluation has the statement's values.
+    private static void limitDefaultTimestamp(
             Worker worker, Statement.Write write, Request request, long micros) {
-        try {
-            return driverTimestamps.check(worker, write, request, micros);
-        } catch (CorruptSSTableException | SSTableVersionException | UncheckedIOException e) {
-            throw coordinator.readFailed(e, request.consistency);
+        if (request.defaultTimestamp <= micros || write.plan().hasOwnTimestamp(worker.workspace)) {
+            return;
+        }
+        if (write.isCounter()) {
+            request.defaultTimestamp = Request.NO_TIMESTAMP; // the coordinator chooses one
+        } else {
+            worker.workspace.timestampLimit.accept(write.plan().table(), request.defaultTimestamp);
         }
     }
 
     /// The same for a batch. An LWT does not use the default timestamp.
-    private boolean checkDriverTimestamp(Worker worker, BatchRequest batch) {
+    private static void limitDefaultTimestamp(Worker worker, BatchRequest batch) {
         Request request = batch.request();
         long micros = request.begunMicros;
-        if (request.client.driverClock().isOnTime(request.defaultTimestamp, micros)
-                || batch.isConditional()) {
-            return true;
+        if (request.defaultTimestamp <= micros || batch.isConditional()) {
+            return;
         }
         for (BatchPart part : batch.parts()) {
             worker.startEvaluation(request, worker.inOrder(part.bound(), part.given()), micros);
-            if (BatchRun.timestampOfBatch(part, worker.workspace) == Request.NO_TIMESTAMP
-                    && !checkDriverTimestamp(worker, part.write(), request, micros)) {
-                return false;
+            if (BatchRun.timestampOfBatch(part, worker.workspace) == Request.NO_TIMESTAMP) {
+                limitDefaultTimestamp(worker, part.write(), request, micros);
             }
         }
-        return true;
     }
 
     /// To one row of a table with siblings. The request's timestamp is not used.
@@ -331,9 +328,7 @@ public final class WriteExecution {
                 return request.restart(Reason.DISK);
             }
         }
-        if (!checkDriverTimestamp(worker, batch)) {
-            return request.restart(Reason.DISK);
-        }
+        limitDefaultTimestamp(worker, batch);
 
         if (!isDependent) {
             return run(worker, batch, body, null);

@@ -9,8 +9,7 @@
 /// | transactional tables, or an LWT with other replicas | `TransactionalBatch` is one transaction; `LoopLwt` begins an LWT on its event loop |
 /// | DynamoDB API | `DirectRequests` admits and counts its transactions, also on an event loop |
 ///
-/// `DriverTimestamps` checks a default timestamp that differs from the node's clock, before the write is encoded. `BatchValues`
-/// shows a statement of a batch the earlier ones, and the collector then makes them apply in their order.
+/// `BatchValues` shows a statement of a batch the earlier ones, and the collector then makes them apply in their order.
 @NullMarked
 package io.helenus.engine.query.write;
 

@@ -3,11 +3,13 @@ package io.helenus.engine.server.transport;
 import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.query.ClientState;
+import io.helenus.engine.query.Request;
 import io.helenus.engine.server.transport.protocol.BodyCompression;
 import io.helenus.engine.server.transport.protocol.ErrorEncoder;
 import io.helenus.engine.server.transport.protocol.FramingException;
 import io.helenus.engine.server.transport.protocol.Protocol;
 import io.helenus.engine.util.Preconditions;
+import io.helenus.engine.util.clock.WallClock;
 import io.helenus.engine.util.loop.IoTransport;
 import io.helenus.engine.util.metrics.RedactedException;
 import io.helenus.engine.util.threads.CurrentLoop;
@@ -147,6 +149,11 @@ final class Connection extends ChannelInboundHandlerAdapter {
         ByteBuf in = (ByteBuf) message;
         try {
             loop.counters.receivedBytes(in.readableBytes());
+            WallClock clock = shared.timestampClock;
+            if (clock != null) {
+                state().driverClock()
+                        .onData(clock.getAsLong(), inFlight == 0 && turnWork == 0 && pauses == 0);
+            }
             if (!closing) {
                 inbound.read(in);
             }
@@ -313,6 +320,14 @@ final class Connection extends ChannelInboundHandlerAdapter {
     void shedLoad(boolean sheds) {
         if (shedsLoad != sheds) {
             shedsLoad = sheds;
+        }
+    }
+
+    /// Translates a request's default timestamp from the client's clock. To be called once, in the order of arrival.
+    void correctTimestamp(Request request) {
+        if (shared.timestampClock != null) {
+            request.defaultTimestamp =
+                    state().driverClock().correct(request.defaultTimestamp, shared.clockOffsets);
         }
     }
 

@@ -261,6 +261,7 @@ final class Dispatcher {
             throw unprepared(in.array(), idAt, idBytes);
         }
         RequestDecoder.readOptions(in, request);
+        client.correctTimestamp(request);
         start(client, request, prepared, true);
     }
 
@@ -305,6 +306,7 @@ final class Dispatcher {
     private void query(Connection client, Request request) {
         String text = in.readLongString();
         RequestDecoder.readOptions(in, request);
+        client.correctTimestamp(request);
         start(client, request, new TextQuery(text), runsOnLoop(text));
     }
 
@@ -357,6 +359,7 @@ final class Dispatcher {
             textChars += text == null ? 0 : text.length();
         }
         RequestDecoder.readBatchOptions(in, request);
+        client.correctTimestamp(request);
         start(client, request, new BatchMessage(kind, entries), textChars <= LoopLimits.TEXT_CHARS);
     }
 

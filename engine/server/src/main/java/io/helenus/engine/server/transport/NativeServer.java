@@ -2,6 +2,7 @@ package io.helenus.engine.server.transport;
 
 import io.helenus.engine.cluster.fairness.ServiceLevelScheduler;
 import io.helenus.engine.error.ErrorCode;
+import io.helenus.engine.query.ClockOffsets;
 import io.helenus.engine.query.RequestHandle;
 import io.helenus.engine.query.RequestHandler;
 import io.helenus.engine.query.clients.ClientPortView;
@@ -10,6 +11,7 @@ import io.helenus.engine.server.authentication.Authenticator;
 import io.helenus.engine.util.Preconditions;
 import io.helenus.engine.util.budget.RequestBudget;
 import io.helenus.engine.util.clock.MonotonicClock;
+import io.helenus.engine.util.clock.WallClock;
 import io.helenus.engine.util.loop.IoTransport;
 import io.helenus.engine.util.statements.StatementStatistics;
 import io.helenus.engine.util.throttle.LatencyCounts;
@@ -70,6 +72,12 @@ public final class NativeServer implements ClientPortView, AutoCloseable {
     /// Schedules requests by their service level. Call it before the server is started.
     public void scheduleWith(ServiceLevelScheduler scheduler) {
         shared.scheduler = scheduler;
+    }
+
+    /// Translates the default timestamps of requests to a clock, unless that is null. Call it before the server is started.
+    public void correctTimestampsTo(@Nullable WallClock clock, ClockOffsets offsets) {
+        shared.clockOffsets = offsets;
+        shared.timestampClock = clock;
     }
 
     /// Counts the statements of clients. Call it before the server is started.

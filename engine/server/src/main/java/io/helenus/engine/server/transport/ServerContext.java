@@ -1,11 +1,13 @@
 package io.helenus.engine.server.transport;
 
 import io.helenus.engine.cluster.fairness.ServiceLevelScheduler;
+import io.helenus.engine.query.ClockOffsets;
 import io.helenus.engine.query.RequestHandler;
 import io.helenus.engine.query.select.SpareBuffers;
 import io.helenus.engine.server.authentication.Authenticator;
 import io.helenus.engine.util.budget.RequestBudget;
 import io.helenus.engine.util.clock.MonotonicClock;
+import io.helenus.engine.util.clock.WallClock;
 import io.helenus.engine.util.statements.StatementStatistics;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -33,6 +35,11 @@ final class ServerContext {
 
     /// Set before the server starts; null if it counts no statements.
     @Nullable StatementStatistics statements;
+
+    /// Set before the server starts; null if the default timestamps of requests are used as they are.
+    @Nullable WallClock timestampClock;
+
+    ClockOffsets clockOffsets = new ClockOffsets();
 
     /// The driver whose control connections have to go to other nodes for now.
     volatile @Nullable DriverKind diverted;

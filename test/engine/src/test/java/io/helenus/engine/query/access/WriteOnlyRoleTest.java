@@ -7,57 +7,20 @@ import io.helenus.engine.Helenus;
 import io.helenus.engine.query.PeerConnection;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Clock;
-import java.time.Instant;
-import java.time.ZoneOffset;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The errors of sums and of wrong clocks do not reveal stored values to a role without `SELECT`.
+/// The errors of sums do not reveal stored values to a role without `SELECT`.
 @Tag("ci")
 final class WriteOnlyRoleTest {
-    private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
 
     private static String update(PeerConnection app, String change) throws IOException {
         String text =
                 "BEGIN TRANSACTION UPDATE ks.t SET %s WHERE k = 1; COMMIT TRANSACTION"
                         .formatted(change);
         return app.query(text).lines().getFirst();
-    }
-
-    /// A delete from a client whose clock is behind.
-    private static String delete(PeerConnection app, int key, int secondsBehind)
-            throws IOException {
-        long timestamp = (NOW.getEpochSecond() - secondsBehind) * 1_000_000 + 1;
-        return app.queryAt(timestamp, "DELETE FROM ks.t WHERE k = " + key).lines().getFirst();
-    }
-
-    @Test
-    void aSlowClockDoesNotRevealWhichRowsExist(@TempDir Path directory) throws IOException {
-        Clock clock = Clock.fixed(NOW, ZoneOffset.UTC);
-        try (Helenus node = SecuredNodes.builder(directory).clock(clock).start()) {
-            administer(
-                    node,
-                    "CREATE KEYSPACE ks",
-                    "CREATE TABLE ks.t (k int PRIMARY KEY)",
-                    "INSERT INTO ks.t (k) VALUES (1)",
-                    SecuredNodes.createUser("app"),
-                    "GRANT MODIFY ON ks.t TO app");
-            try (PeerConnection app = SecuredNodes.logIn(node, "app")) {
-                assertThat(delete(app, 2, 3600))
-                        .isEqualTo(delete(app, 1, 3600))
-                        .contains("SELECT permission", "2025-12-31T23:00:00.000001Z");
-
-                // A retry still takes effect or is refused.
-                assertThat(delete(app, 2, 5)).isEqualTo("done");
-                assertThat(delete(app, 1, 5)).contains("is older than");
-
-                administer(node, "GRANT SELECT ON ks.t TO app");
-                assertThat(delete(app, 3, 3600)).isEqualTo("done");
-            }
-        }
     }
 
     @Test

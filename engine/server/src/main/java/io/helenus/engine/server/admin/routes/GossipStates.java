@@ -60,7 +60,7 @@ public final class GossipStates {
                     key.name();
             case DISK_SPACE, IMPAIRMENTS, HINT_BACKLOGS, COMMITLOG_SYNC, ACCESS, FREED_SPACE ->
                     key.name();
-            case WRITE_TIMEOUTS -> key.name();
+            case WRITE_TIMEOUTS, CLOCK_OFFSETS -> key.name();
             case DATA_CENTER -> "DC";
             case SCHEMA_VERSION -> "SCHEMA";
             case NATIVE_ADDRESS -> "NATIVE_ADDRESS_AND_PORT";

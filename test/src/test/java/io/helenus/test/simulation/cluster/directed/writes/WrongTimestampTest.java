@@ -17,27 +17,12 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Timestamps from a client's wrong clock, and the manual's recipe for data with a future timestamp.
+/// The manual's recipe for data with a future timestamp.
 @ExtendWith(Directed.class)
 final class WrongTimestampTest {
     private static final String TABLE = "CREATE TABLE t (p int, c int, v int, PRIMARY KEY (p, c))";
     private static final String UPDATE = "UPDATE t SET v = ? WHERE p = 0 AND c = ?";
     private static final String SELECT = "SELECT c, v FROM t WHERE p = 0";
-
-    @Test
-    void aSlowClockIsRefusedByACoordinatorWithoutTheRow(Script script) {
-        script.start(4, TABLE);
-        SimulatedNode outsider = script.topology.nonReplica(0);
-        script.execute(ALL, UPDATE, 1, 0);
-        script.stop(script.topology.replicas(0).getFirst());
-        long slow = outsider.host.wallTime().minusSeconds(120).toEpochMilli() * 1_000 + 1;
-
-        Query overwrite = new Query(QUORUM, UPDATE, 2, 0).via(outsider).timestamp(slow);
-        assertThat(script.attempt(overwrite).failure().message()).contains("client's clock");
-        script.execute(new Query(QUORUM, UPDATE, 2, 1).via(outsider).timestamp(slow));
-
-        assertThat(script.execute(outsider, QUORUM, SELECT)).hasToString("[[0, 1], [1, 2]]");
-    }
 
     @ParameterizedTest
     @ValueSource(
