@@ -52,6 +52,7 @@ public final class Messenger implements MessageTransport.Receiver, AutoCloseable
             new AtomicReferenceArray<>(Verb.values().length);
     private final VerbCounters counters = new VerbCounters();
     private final TrafficMeter traffic = new TrafficMeter();
+    private final ConcurrentMap<Endpoint, Long> refusals = new ConcurrentHashMap<>();
     private final ConcurrentMap<Endpoint, Long> epochs = new ConcurrentHashMap<>();
     private volatile Consumer<Endpoint> nobodyThere = _ -> {};
     private volatile @Nullable MessageScheduler scheduler;
@@ -115,6 +116,7 @@ public final class Messenger implements MessageTransport.Receiver, AutoCloseable
     /// The process has exited, so the requests that it had received fail now instead of timing out.
     @Override
     public void onNobodyThere(Endpoint endpoint) {
+        refusals.merge(endpoint, 1L, Long::sum);
         nobodyThere.accept(endpoint);
         RequestFailure exited =
                 new RequestFailure(
@@ -551,6 +553,11 @@ public final class Messenger implements MessageTransport.Receiver, AutoCloseable
     /// @return tests whether they have all ended; for one thread at a time
     public BooleanSupplier watchPending(Set<Verb> verbs) {
         return isStarted() ? pending().watch(verbs) : () -> true;
+    }
+
+    /// How often an address has refused a connection, because no process listens there.
+    public long refusalsOf(Endpoint endpoint) {
+        return refusals.getOrDefault(endpoint, 0L);
     }
 
     /// Requests that wait for an answer.

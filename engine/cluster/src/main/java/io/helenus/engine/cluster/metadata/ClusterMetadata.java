@@ -8,6 +8,7 @@ import io.helenus.engine.cluster.auth.RoleCatalog;
 import io.helenus.engine.util.Preconditions;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -70,6 +71,16 @@ public interface ClusterMetadata {
 
     /// Metadata members that are known to be down.
     List<ClusterNode> membersDown();
+
+    /// The nodes that are down, and that no operator has given up. They may be cut off, and serve clients by old metadata.
+    default List<ClusterNode> nodesUnreached() {
+        return List.of();
+    }
+
+    /// Those of some nodes that may be running without an epoch: they neither confirm it, nor refuse a new connection. Never fails.
+    default CompletionStage<List<ClusterNode>> maybeCutOff(List<ClusterNode> nodes, long epoch) {
+        return CompletableFuture.completedStage(nodes);
+    }
 
     /// Waits until all nodes that are up have applied an epoch. Complete with those that did not say
     /// so in time; never fails.

@@ -13,6 +13,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,6 +27,9 @@ import org.slf4j.LoggerFactory;
 /// | response |     8 | the epoch that the node has applied by then |
 public final class EpochPoll {
     private static final Logger LOG = LoggerFactory.getLogger(EpochPoll.class);
+
+    /// The transport tries to connect to a node that is down once a second.
+    private static final long RECONNECT_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private EpochPoll() {}
 
@@ -55,6 +59,20 @@ public final class EpochPoll {
         return CompletableFuture.allOf(ends.toArray(CompletableFuture<?>[]::new))
                 .handle((_, _) ->
                         nodes.stream().filter(node -> !confirmed.contains(node.hostId())).toList());
+    }
+
+    /// Completes with the nodes that neither confirm the epoch nor refuse the connection; never fails.
+    static CompletionStage<List<ClusterNode>> maybeCutOff(
+            Messenger messenger, List<ClusterNode> nodes, long epoch) {
+        List<Long> before =
+                nodes.stream().map(node -> messenger.refusalsOf(node.endpoint())).toList();
+        return unconfirmed(messenger, nodes, epoch, RECONNECT_NANOS)
+                .thenApply(silent ->
+                        silent.stream()
+                                .filter(node ->
+                                        messenger.refusalsOf(node.endpoint())
+                                                == before.get(nodes.indexOf(node)))
+                                .toList());
     }
 
     /// What is asked for, or answered.

@@ -6,6 +6,7 @@ import io.helenus.engine.cluster.ClusterPlanner;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.FeatureLevel;
 import io.helenus.engine.cluster.LogEntry;
+import io.helenus.engine.cluster.NodeOperation;
 import io.helenus.engine.cluster.agreement.Agreement;
 import io.helenus.engine.cluster.agreement.AgreementCodec;
 import io.helenus.engine.cluster.agreement.AgreementEffect;
@@ -384,6 +385,25 @@ public final class MetadataService implements ClusterMetadata {
         // The stage completes on the applier, because its dependents may block.
         return EpochPoll.unconfirmed(known.messenger, others, epoch, timeoutNanos)
                 .thenApplyAsync(silent -> silent, this::toApplier);
+    }
+
+    @Override
+    public List<ClusterNode> nodesUnreached() {
+        ClusterState state = state();
+        return state.nodes().values().stream()
+                .filter(node -> !isUp(node) && !state.operations().isWrittenOff(node.hostId()))
+                .filter(node ->
+                        !(state.operations().of(node.hostId()) instanceof NodeOperation.Removal))
+                .toList();
+    }
+
+    @Override
+    public CompletionStage<List<ClusterNode>> maybeCutOff(List<ClusterNode> nodes, long epoch) {
+        Network known = network;
+        return known == null || nodes.isEmpty()
+                ? CompletableFuture.completedStage(nodes)
+                : EpochPoll.maybeCutOff(known.messenger, nodes, epoch)
+                        .thenApplyAsync(silent -> silent, this::toApplier);
     }
 
     /// Whether a node is reachable; this one is.

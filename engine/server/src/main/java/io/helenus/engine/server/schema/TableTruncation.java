@@ -4,7 +4,6 @@ import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterPlanner;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.ClusterTransformation;
-import io.helenus.engine.cluster.NodeOperation;
 import io.helenus.engine.cluster.messaging.Timer;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.cluster.proposal.StatementProposer;
@@ -16,24 +15,18 @@ import io.helenus.engine.schema.SchemaTransformation;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.storage.incarnation.Incarnation;
 import io.helenus.engine.storage.metadatalog.Obligation;
-import io.helenus.gossip.ring.Member;
-import io.helenus.gossip.ring.Placement;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
-/// Commits a `TRUNCATE` to the metadata log, and waits until every node has either applied it or is down. Any thread;
+/// Commits a `TRUNCATE` to the metadata log, and waits until every node has either applied it or stopped. Any thread;
 /// nothing blocks.
 ///
-/// Nodes that seem down may only be cut off. They then acknowledge writes, which they discard when they learn of the truncation. So
-/// the statement fails if such nodes could acknowledge a write at `LOCAL_QUORUM`.
+/// A node that seems down may only be cut off. It then acknowledges writes, which it discards when it learns of the truncation. So
+/// the statement fails unless such a node refuses a connection now, which shows that it does not run.
 ///
 /// @param isUp whether a node is reachable; true for this node
 public record TableTruncation(ClusterMetadata metadata, Timer timer, Predicate<ClusterNode> isUp) {
@@ -47,15 +40,18 @@ public record TableTruncation(ClusterMetadata metadata, Timer timer, Predicate<C
     public CompletionStage<?> begin(
             TableSchema table, Duration timeout, LongFunction<CompletionStage<Void>> event) {
         long rounds = Math.max(1, timeout.dividedBy(ROUND));
-        return new StatementProposer(
+        StatementProposer proposer =
+                new StatementProposer(
                         metadata,
                         MAJORITY_WAIT,
                         "The table was not truncated",
-                        "it is not known whether the table was truncated, and it may be truncated later: %s")
-                .propose(state -> plan(table, state))
+                        "it is not known whether the table was truncated, and it may be truncated later: %s");
+        return maybeCutOff(table, metadata.epoch())
+                .thenCompose(silent -> proposer.propose(state -> plan(table, state, silent)))
                 .thenCompose(result ->
                         awaitNodes(result.epoch(), rounds)
-                                .thenRun(() -> requireNoQuorumLost(table))
+                                .thenCompose(_ -> maybeCutOff(table, result.epoch()))
+                                .thenAccept(TableTruncation::requireNoneCutOff)
                                 .thenCompose(_ -> event.apply(result.epoch()))
                                 .thenCompose(_ -> discharge(table, result.epoch())));
     }
@@ -69,72 +65,50 @@ public record TableTruncation(ClusterMetadata metadata, Timer timer, Predicate<C
                 : metadata.propose(planner).handle((_, _) -> true);
     }
 
-    private ClusterTransformation plan(TableSchema bound, ClusterState state) {
+    private ClusterTransformation plan(TableSchema bound, ClusterState state, List<String> silent) {
         TableSchema table = state.schema().table(bound.id());
         if (table == null) {
             throw CqlException.invalid("the table has been dropped");
         }
-        List<Member> down = unreachableQuorum(table, state);
-        if (!down.isEmpty()) {
+        if (!silent.isEmpty()) {
             throw new CqlException.Unavailable(
-                    ConsistencyLevel.EACH_QUORUM.code(),
-                    1,
-                    0,
-                    "Table %s was not truncated: replicas %s are down and form a quorum of a token range. If they are only cut off, the writes that they acknowledge would be lost. Start, replace or remove them"
-                            .formatted(table, endpoints(down)));
+                    ConsistencyLevel.ALL.code(),
+                    state.nodes().size(),
+                    state.nodes().size() - silent.size(),
+                    "Table %s was not truncated: nodes %s do not respond, and are not known to have stopped. If they are only cut off, the writes that they acknowledge would be lost. Reconnect, replace or remove them"
+                            .formatted(table, silent));
         }
         return new ClusterTransformation.ChangeSchema(
                 new SchemaTransformation.TruncateTable(
                         table.keyspace(), table.name(), state.schema().epoch() + 1));
     }
 
-    /// For replicas that were marked down only after the commit.
-    private void requireNoQuorumLost(TableSchema table) {
-        List<Member> down = unreachableQuorum(table, metadata.state());
-        if (!down.isEmpty()) {
+    /// For nodes that were marked down only after the commit.
+    private static void requireNoneCutOff(List<String> silent) {
+        if (!silent.isEmpty()) {
             throw new IllegalStateException(
-                    "the truncation is committed, but replicas %s are down. Until they apply it, they may serve the old rows and acknowledge writes that they then discard"
-                            .formatted(endpoints(down)));
+                    "the truncation is committed, but nodes %s do not respond. Until they apply it, they may serve the old rows and acknowledge writes that they then discard"
+                            .formatted(silent));
         }
     }
 
-    private static List<String> endpoints(List<Member> nodes) {
-        return nodes.stream().map(node -> node.endpoint().toString()).toList();
-    }
-
-    /// Replicas of one range that are down and form a local quorum; empty if there are none.
-    private List<Member> unreachableQuorum(TableSchema table, ClusterState state) {
+    /// A data centre without replicas acknowledges nothing by itself.
+    private CompletionStage<List<String>> maybeCutOff(TableSchema table, long epoch) {
+        ClusterState state = metadata.state();
         ReplicationGroup group = state.schema().groupOf(table.id());
-        if (group == null || state.nodes().values().stream().allMatch(isUp)) {
-            return List.of();
+        if (group == null) {
+            return CompletableFuture.completedStage(List.of());
         }
         ReplicationParams replication = state.readBy(group);
         boolean isSimple = replication.strategy() == ReplicationParams.Strategy.SIMPLE;
-        Placement placement = state.readPlacement(replication);
-        for (int i = 0; i < placement.rangeCount(); i++) {
-            Map<String, List<Member>> quorums =
-                    placement.naturalOfRange(i).members().stream()
-                            .collect(
-                                    Collectors.groupingBy(
-                                            each -> isSimple ? "" : each.location().dataCenter(),
-                                            TreeMap::new,
-                                            Collectors.toList()));
-            for (List<Member> replicas : quorums.values()) {
-                List<Member> down =
-                        replicas.stream().filter(each -> mayBeCutOff(state, each)).toList();
-                if (down.size() > replicas.size() / 2) {
-                    return down;
-                }
-            }
-        }
-        return List.of();
-    }
-
-    /// An operator has given up a node that is written off or being removed.
-    private boolean mayBeCutOff(ClusterState state, Member replica) {
-        return !isUp.test(Objects.requireNonNull(state.node(replica.hostId())))
-                && !state.operations().isWrittenOff(replica.hostId())
-                && !(state.operations().of(replica.hostId()) instanceof NodeOperation.Removal);
+        List<ClusterNode> down =
+                metadata.nodesUnreached().stream()
+                        .filter(node ->
+                                isSimple || replication.factorIn(node.location().dataCenter()) > 0)
+                        .toList();
+        return metadata.maybeCutOff(down, epoch)
+                .thenApply(
+                        silent -> silent.stream().map(node -> node.endpoint().toString()).toList());
     }
 
     private CompletionStage<Void> awaitNodes(long epoch, long roundsLeft) {

@@ -162,13 +162,23 @@ public final class RoleService implements Roles {
                 metadata.agreed(epoch, StatementProposer.ACKNOWLEDGEMENT_NANOS)
                         .thenAccept(silent -> {
                             if (silent.isEmpty()) {
-                                result.complete(List.of());
+                                result.complete(unreached());
                             } else if (nanoTime.getAsLong() - deadline < 0) {
                                 timer.after(POLL_PAUSE_NANOS, () -> poll(epoch, deadline, result));
                             } else {
                                 result.completeExceptionally(unconfirmed(silent));
                             }
                         });
+    }
+
+    private List<String> unreached() {
+        List<String> silent =
+                metadata.nodesUnreached().stream().map(node -> node.endpoint().toString()).toList();
+        return silent.isEmpty()
+                ? List.of()
+                : List.of(
+                        "The change has not reached nodes %s. If they are running but cut off, they allow the old access until they reconnect"
+                                .formatted(silent));
     }
 
     private static CqlException unconfirmed(List<ClusterNode> silent) {

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -165,8 +166,13 @@ final class TruncationTest {
         script.start(3, TRANSACTIONAL);
         withholdMetadata(script);
         try (var _ = script.faults.isolate(script.node(2))) {
-            awaitDown(script);
-            truncate(script, "kv", "a");
+            var truncations =
+                    Stream.of("kv", "a")
+                            .map(table -> script.send(script.node(0), ALL, "TRUNCATE " + table))
+                            .toList();
+            truncations.forEach(each ->
+                    assertThat(each.join().failure().message())
+                            .contains("the truncation is committed"));
         }
         script.awaitAllUp();
 
@@ -188,6 +194,40 @@ final class TruncationTest {
     }
 
     @Test
+    void aNodeThatIsCutOffKeepsItsWrites(Script script) {
+        script.start(3);
+        try (var _ = script.faults.isolate(script.node(2))) {
+            awaitDown(script);
+            assertThat(script.failure(script.node(0), ALL, "TRUNCATE kv").message())
+                    .contains("was not truncated", script.node(2).address());
+            script.execute(script.node(2), ONE, Script.INSERT, 0, 0);
+        }
+        script.awaitAllUp();
+        assertThat(script.finds(script.node(0), ALL, 0)).isTrue();
+    }
+
+    @Test
+    void aNodeThatHasStoppedAndIsThenCutOffMayBeRunning(Script script) {
+        script.start(3);
+        script.stop(script.node(2));
+        Host host = script.node(2).host;
+        script.world.network.partitions.add((from, to) -> from.equals(host) || to.equals(host));
+        assertThat(script.failure(script.node(0), ALL, "TRUNCATE kv").message())
+                .contains("was not truncated");
+    }
+
+    @Test
+    void itWorksAfterANodeWasKilled(Script script) {
+        script.start(3);
+        script.insert(script.node(0), ALL, 1);
+        script.node(2).hold();
+        script.node(2).kill();
+        awaitDown(script);
+        truncate(script, "kv");
+        assertThat(script.finds(script.node(0), QUORUM, 0)).isFalse();
+    }
+
+    @Test
     void aDataCentreThatIsCutOffKeepsItsWrites(Script script) {
         script.start(Map.of("dc1", 3, "dc2", 1));
         SimulatedNode remote = script.node(3);
@@ -195,7 +235,8 @@ final class TruncationTest {
             script.await("the conviction", 60, () -> !script.sees(script.node(0), remote));
             Response.Failure failure = script.failure(script.node(0), ALL, "TRUNCATE kv");
             assertThat(failure.code()).isEqualTo(ErrorCode.UNAVAILABLE);
-            assertThat(failure.message()).contains("was not truncated", "form a quorum");
+            assertThat(failure.message())
+                    .contains("was not truncated", "are not known to have stopped");
             script.execute(remote, LOCAL_QUORUM, Script.INSERT, 0, 0);
         }
         script.awaitAllUp();
@@ -203,12 +244,12 @@ final class TruncationTest {
     }
 
     @Test
-    void itFailsIfAQuorumIsMarkedDownAfterTheCommit(Script script) {
+    void itFailsIfANodeIsMarkedDownAfterTheCommit(Script script) {
         script.start(Map.of("dc1", 3, "dc2", 1));
         try (var _ = script.faults.isolate(script.node(3))) {
             script.sleep(10 * SECOND);
             assertThat(script.failure(script.node(0), ALL, "TRUNCATE kv").message())
-                    .contains("the truncation is committed, but replicas");
+                    .contains("the truncation is committed, but nodes");
         }
     }
 
@@ -220,8 +261,8 @@ final class TruncationTest {
         long resumesAt = script.world.now() + 60 * SECOND;
         paused.process().pause(60 * SECOND);
         try (var _ = withholdMetadata(script)) {
-            awaitDown(script);
-            truncate(script, "kv");
+            assertThat(script.failure(script.node(0), ALL, "TRUNCATE kv").message())
+                    .contains("the truncation is committed");
             script.sleep(resumesAt + SECOND - script.world.now());
             assertThat(script.failure(paused, ONE, Script.SELECT, 0).message())
                     .contains("was paused");
