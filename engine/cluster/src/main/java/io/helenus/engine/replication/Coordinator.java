@@ -56,11 +56,12 @@ public final class Coordinator {
         inFlight = environment.writesInFlight();
     }
 
-    /// Starts the recovery of abandoned logged batches and transactions. Called about once a second; does not block.
+    /// Starts the recovery of abandoned logged batches, transactions and changes. Called about once a second; does not block.
     public void finishBatches() {
         parts.batchlog.look();
         parts.transactions.recover();
         parts.proposalRepair.start();
+        parts.changeAudit.tick();
     }
 
     /// See [io.helenus.engine.replication.replica.ReplicaWriter#acceptOnlyDeletions].

@@ -11,6 +11,7 @@ import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.replication.batchlog.BatchIds;
 import io.helenus.engine.replication.batchlog.Batchlog;
 import io.helenus.engine.replication.batchlog.LoggedBatchWriter;
+import io.helenus.engine.replication.changefeed.audit.ChangeAudit;
 import io.helenus.engine.replication.changefeed.horizon.ChangeOrder;
 import io.helenus.engine.replication.changefeed.read.ChangeReader;
 import io.helenus.engine.replication.counter.CounterLeader;
@@ -80,6 +81,7 @@ public final class CoordinatorComponents {
     public final Batchlog batchlog;
     final ReplicatedWrites replicatedWrites;
     public final ChangeOrder changeOrder;
+    public final ChangeAudit changeAudit;
     final LoggedBatchWriter loggedBatches;
     final ReplicatedCounterWrites replicatedCounters;
     public final SiblingWrites siblings;
@@ -155,6 +157,15 @@ public final class CoordinatorComponents {
                 batchIds);
         replicatedWrites = new ReplicatedWrites(calls);
         changeOrder = new ChangeOrder(storage, calls, environment, coordinator::write);
+        changeAudit =
+                new ChangeAudit(
+                        storage,
+                        calls,
+                        environment,
+                        changeOrder,
+                        recoveryGate,
+                        coordinator::write,
+                        coordinator::newReads);
         loggedBatches = new LoggedBatchWriter(calls, batchlog, replicas, batchIds, random);
         replicatedCounters =
                 new ReplicatedCounterWrites(
@@ -252,7 +263,10 @@ public final class CoordinatorComponents {
                 environment.replicas(),
                 storage,
                 barrier,
-                changeOrder,
+                source ->
+                        changeAudit
+                                .beforeStreamingFrom(source)
+                                .thenCompose(_ -> changeOrder.inherit(source)),
                 baseTables,
                 paxosCopies::incrementAndGet);
     }

@@ -28,7 +28,11 @@ public final class ChangeLogTable {
     private ChangeLogTable() {}
 
     public static boolean isLog(TableSchema table) {
-        return table.name().endsWith(SUFFIX);
+        return isLog(table.name());
+    }
+
+    public static boolean isLog(String tableName) {
+        return tableName.endsWith(SUFFIX);
     }
 
     static TableSchema of(String keyspace, String name, UUID baseId, TableOptions base) {

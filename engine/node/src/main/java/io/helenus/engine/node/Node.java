@@ -57,6 +57,7 @@ import io.helenus.engine.node.service.NodeServices;
 import io.helenus.engine.node.settings.NodeSettings;
 import io.helenus.engine.node.threads.NodeThreads;
 import io.helenus.engine.query.RequestHandler;
+import io.helenus.engine.replication.changefeed.audit.ChangeAudit;
 import io.helenus.engine.replication.changefeed.horizon.ChangeOrder;
 import io.helenus.engine.replication.transaction.Transactions;
 import io.helenus.engine.server.admin.service.AdminService;
@@ -489,6 +490,10 @@ public final class Node implements AutoCloseable {
 
     public ChangeOrder changeOrder() {
         return node.replication().changeOrder;
+    }
+
+    public ChangeAudit changeAudit() {
+        return node.replication().changeAudit;
     }
 
     public Transactions transactions() {

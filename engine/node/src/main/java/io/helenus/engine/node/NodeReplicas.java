@@ -1,6 +1,7 @@
 package io.helenus.engine.node;
 
 import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.FeatureLevel;
 import io.helenus.engine.cluster.gossip.GossipListener;
 import io.helenus.engine.cluster.metadata.MetadataService;
 import io.helenus.engine.cluster.placement.ClusterEpochs;
@@ -73,6 +74,12 @@ final class NodeReplicas implements GossipListener, ClusterEpochs {
     @Override
     public long epoch() {
         return cluster.epoch();
+    }
+
+    @Override
+    public int featureLevel() {
+        ClusterState state = cluster.current();
+        return state == null ? FeatureLevel.OLDEST_SERVED : state.featureLevel();
     }
 
     /// It may not be applied yet. Null while the node is in no cluster.

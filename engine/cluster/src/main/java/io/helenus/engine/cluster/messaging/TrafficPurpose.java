@@ -27,6 +27,7 @@ public enum TrafficPurpose {
                     CHANGE_HOLD,
                     CHANGE_STATE,
                     CHANGE_FENCE,
+                    CHANGE_AUDIT,
                     CHANGE_HORIZON ->
                     CHANGE_FEED;
             default -> OTHER;

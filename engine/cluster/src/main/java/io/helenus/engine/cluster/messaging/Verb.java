@@ -75,6 +75,9 @@ public enum Verb {
     /// Request a feed's horizon from its leader; see [io.helenus.engine.replication.changefeed.horizon].
     CHANGE_HORIZON(174, false, Duration.ofSeconds(10)),
 
+    /// Since version 12: compare the changes of replicas; see [io.helenus.engine.replication.changefeed.audit].
+    CHANGE_AUDIT(178, false, Duration.ofSeconds(10)),
+
     /// A page of the changes that a region has made; see [io.helenus.engine.replication.relay].
     RELAY_CHANGES(157, false, Duration.ofSeconds(10)),
 

@@ -1,10 +1,16 @@
 package io.helenus.engine.cluster.placement;
 
+import io.helenus.engine.cluster.FeatureLevel;
 import java.util.UUID;
 
 /// The epoch of the cluster metadata (schema and membership) that this node has reached. Any thread.
 public interface ClusterEpochs {
     long epoch();
+
+    /// The cluster's feature level at that epoch.
+    default int featureLevel() {
+        return FeatureLevel.CURRENT;
+    }
 
     /// Up to which another node must have followed as well if its requests are to be served: those of one that is
     /// behind may go to nodes that have had the rows once.

@@ -238,6 +238,12 @@ public final class ReplicatedTable {
         }
     }
 
+    /// Whether [#placeChange] would leave a change in its stream.
+    public boolean isInPlace(byte[] mutation, int offset, int length, int mark, ReplicaSet to) {
+        return ChangeMark.stream(mutation, mark)
+                == replicas.streamOf(ChangeMark.token(mutation, offset, length), to);
+    }
+
     /// For which deletions stay.
     public int graceSeconds() {
         return options.gcGraceSeconds();

@@ -202,6 +202,7 @@ public final class LoggedBatchWriter {
             for (MutationGroup group : groups) {
                 rounds.add(group.round(calls, level, end.type(), 0, this));
             }
+            MutationGroup.placeChanges(batch);
             entry = BatchlogEntry.keep(id, batch.writes());
         }
 

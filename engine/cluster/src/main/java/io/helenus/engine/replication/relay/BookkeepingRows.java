@@ -12,7 +12,6 @@ import io.helenus.engine.replication.request.WriteType;
 import io.helenus.engine.replication.write.FutureCompletion;
 import io.helenus.engine.storage.changefeed.ChangeId;
 import io.helenus.engine.storage.changefeed.ChangeStreams;
-import io.helenus.engine.storage.mutation.MutationWriter;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowCursor;
 
@@ -51,20 +50,11 @@ public record BookkeepingRows(
 
     /// @throws CqlException if too few replicas respond
     public void write(long schemaEpoch, byte[] key, byte[] entry) {
-        ByteWriter mutation = mutation(token, schemaEpoch, key, entry);
+        ByteWriter mutation = ChangeStreams.mutation(token, schemaEpoch, key, entry);
         FutureCompletion written = new FutureCompletion(level, WriteType.SIMPLE);
         if (!coordinator.write(log, mutation, written)
                 && BlockingWaiter.failureOf(written.result) instanceof CqlException failure) {
             throw failure;
         }
-    }
-
-    static ByteWriter mutation(long token, long schemaEpoch, byte[] key, byte[] entry) {
-        byte[] partition = ChangeStreams.partitionKey(token);
-        int position = ChangeStreams.PARTITION_BYTES;
-        return new MutationWriter(new ByteWriter())
-                .begin(schemaEpoch, token, partition, 0, partition.length)
-                .entry(key, position, key.length - position, entry, 0, entry.length)
-                .finish();
     }
 }

@@ -77,7 +77,7 @@ public record FeedLane(ReplicatedTable base, ReplicatedTable log, int index) {
         return IntStream.range(0, COUNT)
                 .mapToLong(index -> new FeedLane(base, log, index).checkpointToken())
                 .mapToObj(token ->
-                        BookkeepingRows.mutation(
+                        ChangeStreams.mutation(
                                 token,
                                 base.incarnation(),
                                 row.key(token),

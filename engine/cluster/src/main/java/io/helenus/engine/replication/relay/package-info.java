@@ -53,7 +53,7 @@
 /// stays valid there after the table has returned to the cluster's scope. The relay then finishes the tagged changes, and ends. New
 /// changes have no tag, so the feeds are equal again once the tagged ones have expired.
 ///
-/// `SELECT … FROM CHANGES OF` reads the same feed as the DynamoDB stream of the coordinator's region. Every level but `ONE` and `LOCAL_ONE` means
+/// `SELECT … FROM CHANGES OF` reads the same feed as the DynamoDB stream of the coordinator's region. Every level means
 /// `LOCAL_QUORUM`. A relayed change has its original `write_timestamp()` and no transaction id. Another region's `truncate` arrives
 /// late, so a `load` event follows it.
 ///

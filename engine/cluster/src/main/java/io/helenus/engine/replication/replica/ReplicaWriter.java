@@ -56,6 +56,22 @@ public final class ReplicaWriter {
         void check(WriteBatch batch, WriteCallback task, Runnable write);
     }
 
+    /// Follows the writes to change logs.
+    public interface ChangeCheck {
+        /// Does not block.
+        boolean isNeeded(WriteBatch batch, WriteOrigin origin);
+
+        /// Fails the task, or stores the batch with a callback that ends it, perhaps on another thread.
+        ///
+        /// @param isFenced see [ChangeFence#guard]
+        void check(
+                WriteBatch batch,
+                WriteOrigin origin,
+                boolean isFenced,
+                WriteCallback task,
+                Consumer<WriteCallback> store);
+    }
+
     private final StorageEngine storage;
     private final ViewMaintenance views;
     private final ReplicaAdmission admission;
@@ -66,6 +82,7 @@ public final class ReplicaWriter {
     private volatile @Nullable String fullDisk;
     private volatile @Nullable CommitCheck commits;
     private volatile @Nullable ViewRowCheck viewRows;
+    private volatile @Nullable ChangeCheck changes;
 
     /// @param timeouts for writes that bring no deadline
     public ReplicaWriter(
@@ -83,8 +100,13 @@ public final class ReplicaWriter {
     }
 
     /// Called once, before the first write.
-    public void fenceWith(ChangeFence changes) {
-        fence = changes;
+    public void fenceWith(ChangeFence check) {
+        fence = check;
+    }
+
+    /// Called once, before the first write.
+    public void checkChangesWith(ChangeCheck check) {
+        changes = check;
     }
 
     /// Called once, before the first write.
@@ -197,18 +219,37 @@ public final class ReplicaWriter {
                 task.failed(new EndedIncarnationException(ended.toString()));
                 return;
             }
-            if (durability == Durability.LOGGED) {
-                applyLogged(batch, isFenced, task);
-                return;
+            ChangeCheck check = changes;
+            if (check != null && check.isNeeded(batch, origin)) {
+                check.check(
+                        batch,
+                        origin,
+                        isFenced,
+                        task,
+                        next -> store(batch, durability, origin, isFenced, next));
+            } else {
+                store(batch, durability, origin, isFenced, task);
             }
-            WriteCallback guarded = fence.guard(batch, isFenced, task);
-            // Repair and streaming write large batches, which no peer's writes compare with.
-            LatencySample sample =
-                    origin == WriteOrigin.CLIENT
-                            ? slow.sampleLocally(RequestKind.ofWrite(isSynced))
-                            : null;
-            begin(batch, durability, sample == null ? guarded : new Sampled(sample, guarded));
         }
+    }
+
+    private void store(
+            WriteBatch batch,
+            Durability durability,
+            WriteOrigin origin,
+            boolean isFenced,
+            WriteCallback task) {
+        if (durability == Durability.LOGGED) {
+            applyLogged(batch, isFenced, task);
+            return;
+        }
+        WriteCallback guarded = fence.guard(batch, isFenced, task);
+        // Repair and streaming write large batches, which no peer's writes compare with.
+        LatencySample sample =
+                origin == WriteOrigin.CLIENT
+                        ? slow.sampleLocally(RequestKind.ofWrite(durability == Durability.DURABLE))
+                        : null;
+        begin(batch, durability, sample == null ? guarded : new Sampled(sample, guarded));
     }
 
     /// The coordinator stores no hint for an acknowledged write, so rows are acknowledged only once they are as durable as

@@ -3,7 +3,6 @@ package io.helenus.engine.replication.sync;
 import io.helenus.engine.cluster.placement.ClusterReplicas;
 import io.helenus.engine.cluster.placement.ReplicaNode;
 import io.helenus.engine.error.Callbacks;
-import io.helenus.engine.replication.changefeed.horizon.ChangeOrder;
 import io.helenus.engine.replication.paxos.Ballot;
 import io.helenus.engine.replication.paxos.PaxosStateRow;
 import io.helenus.engine.replication.read.RepairRound;
@@ -33,7 +32,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -79,7 +80,7 @@ public final class ReplicaSync {
     private final ClusterReplicas replicas;
     private final StorageEngine storage;
     private final DurabilityBarrier barrier;
-    private final ChangeOrder changeOrder;
+    private final Function<ReplicaNode, CompletionStage<Void>> feedStateOf;
     private final BaseTableWriter baseTables;
     private final Runnable onPaxosCopied;
 
@@ -88,7 +89,7 @@ public final class ReplicaSync {
             ClusterReplicas replicas,
             StorageEngine storage,
             DurabilityBarrier barrier,
-            ChangeOrder changeOrder,
+            Function<ReplicaNode, CompletionStage<Void>> feedStateOf,
             BaseTableWriter baseTables,
             Runnable onPaxosCopied) {
         this.baseTables = baseTables;
@@ -97,7 +98,7 @@ public final class ReplicaSync {
         this.replicas = replicas;
         this.storage = storage;
         this.barrier = barrier;
-        this.changeOrder = changeOrder;
+        this.feedStateOf = feedStateOf;
     }
 
     /// Starts a transfer whose result is to survive a power loss.
@@ -235,7 +236,7 @@ public final class ReplicaSync {
     /// the rows include the changes of every hold that was released before.
     public void copyFeedState(Set<UUID> sources) throws ReplicaSyncException {
         for (ReplicaNode source : live(sources)) {
-            Throwable failure = BlockingWaiter.failureOf(changeOrder.inherit(source));
+            Throwable failure = BlockingWaiter.failureOf(feedStateOf.apply(source));
             if (failure != null) {
                 throw new ReplicaSyncException(
                         Reason.UNREACHABLE,

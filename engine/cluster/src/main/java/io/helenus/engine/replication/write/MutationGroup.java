@@ -42,6 +42,15 @@ public final class MutationGroup {
         return groups;
     }
 
+    /// Gives the changes of a batch the streams that its groups give them, so that a replay writes the same log rows.
+    public static void placeChanges(MutationBatch batch) {
+        for (int i = 0; i < batch.count(); i++) {
+            ReplicatedTable table = batch.table(i);
+            ByteWriter mutation = batch.mutation(i);
+            table.placeChange(mutation.array(), 0, mutation.length(), replicas(table, mutation));
+        }
+    }
+
     /// The one for some replicas, which is a new one if there was none.
     static MutationGroup in(
             List<MutationGroup> groups,
@@ -75,6 +84,13 @@ public final class MutationGroup {
         WritePayload.add(payload, table.id(), mutation, offset, length);
         table.placeChange(payload.array(), payload.length() - length, length, replicas);
         graceSeconds = Math.min(graceSeconds, table.graceSeconds());
+    }
+
+    /// Adds a row of a table's change log.
+    void addLogRow(ReplicatedTable base, ByteWriter row) {
+        WritePayload.add(
+                payload, base.changeFeed().history().logId(), row.array(), 0, row.length());
+        graceSeconds = Math.min(graceSeconds, base.graceSeconds());
     }
 
     /// Adds to a table of each replica's own.

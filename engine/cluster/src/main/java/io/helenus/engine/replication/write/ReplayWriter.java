@@ -13,12 +13,14 @@ import io.helenus.engine.replication.request.ReplicaClient;
 import io.helenus.engine.replication.request.WriteType;
 import io.helenus.engine.schema.options.DecisionScope;
 import io.helenus.engine.schema.system.SystemSchema;
+import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.changefeed.ChangeMark;
 import io.helenus.engine.storage.lookup.Lookup;
 import io.helenus.engine.storage.mutation.MutationReader;
 import io.helenus.engine.storage.mutation.WriteCallback;
 import io.helenus.engine.storage.write.Durability;
 import io.helenus.engine.util.clock.WallClock;
+import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowKeys;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -222,10 +224,41 @@ public final class ReplayWriter {
             ReplicaSet replicas = replicas(table, array, offset, length);
             if (replicas.writes() > 0 || table.replicas().areHereOnly()) { // else nobody wants it
                 MutationGroup group = MutationGroup.in(groups, table, replicas, durability);
-                group.add(table, array, offset, length);
+                group.add(
+                        table,
+                        array,
+                        offset,
+                        splitOffChange(table, array, offset, length, replicas));
                 // The group has the replicas of all regions, and a commit marker belongs to one.
                 last = table.scope() == DecisionScope.CLUSTER ? group : null;
             }
+        }
+
+        /// After a ring change, an audited change still goes to its original stream, and so perhaps to other replicas than its
+        /// write. In a new stream it would be late on all of them, although consumers have had it.
+        ///
+        /// @return the length of what is left of the mutation
+        private int splitOffChange(
+                ReplicatedTable table, byte[] array, int offset, int length, ReplicaSet replicas) {
+            int mark = table.findChange(array, offset, length);
+            TableStore.ChangeLog log = table.store().changeLog();
+            if (mark == ChangeMark.NONE
+                    || log == null
+                    || !ChangeMark.isAudited(array, mark)
+                    || ChangeMark.isEvent(array, mark)
+                    || table.isInPlace(array, offset, length, mark, replicas)) {
+                return length;
+            }
+            if (!table.store().discards(array, offset, length)) {
+                ByteWriter row = log.rowOf(array, offset, mark, offset + length);
+                MutationGroup.in(
+                                groups,
+                                table,
+                                replicas(table, row.array(), 0, row.length()),
+                                durability)
+                        .addLogRow(table, row);
+            }
+            return mark - offset;
         }
     }
 

@@ -4,6 +4,7 @@ import io.helenus.engine.cluster.placement.ReplicaNode;
 import io.helenus.engine.cluster.placement.ReplicatedTable;
 import io.helenus.engine.cluster.placement.TableReplicas;
 import io.helenus.engine.error.CqlException;
+import io.helenus.engine.replication.replica.WriteOrigin;
 import io.helenus.engine.replication.request.ReplicaClient;
 import io.helenus.engine.storage.WriteBatch;
 import io.helenus.engine.storage.mutation.MutationReader;
@@ -69,6 +70,22 @@ public final class ReplicatedWrites {
         group.add(table, mutation);
         Together together = new Together(1, end);
         group.round(calls, end.consistency(), end.type(), 0, together).beginAfter(leader);
+        return together.isDone();
+    }
+
+    /// Writes a mutation again that replicas may lack, as a repair does.
+    ///
+    /// @param ageSeconds since it was first written; less than the table's grace period
+    /// @param end told if this returns false
+    /// @return whether it is done
+    public boolean repeat(
+            ReplicatedTable table, ByteWriter mutation, int ageSeconds, WriteCompletion end) {
+        MutationGroup group =
+                new MutationGroup(table.replicas(), MutationGroup.replicas(table, mutation));
+        group.add(table, mutation);
+        Together together = new Together(1, end);
+        group.round(calls, end.consistency(), end.type(), ageSeconds, together)
+                .begin(WriteOrigin.REPAIR);
         return together.isDone();
     }
 

@@ -11,6 +11,11 @@ public record ChangeId(long time, long origin, int index) implements Comparable<
         return new ChangeId(time, Long.MIN_VALUE, Integer.MIN_VALUE);
     }
 
+    /// The least id after this one.
+    public ChangeId next() {
+        return new ChangeId(time, origin, index + 1);
+    }
+
     @Override
     public int compareTo(ChangeId other) {
         if (time != other.time) {

@@ -16,11 +16,17 @@ public final class ChangeMark {
     /// The time of a mark that has not been stamped.
     public static final long UNSTAMPED = 0;
 
+    /// The tag of the audience that includes all consumers.
+    public static final long EVERYONE = 0;
+
     static final int HAS_TRANSACTION = 1;
     static final int HAS_PREIMAGE = 2;
     static final int HAS_POSTIMAGE = 4;
     static final int HAS_REGION = 8;
     static final int IS_RELAYED = 16;
+    static final int IS_AUDITED = 32;
+    static final int IS_RESTRICTED = 64;
+    static final int IS_GUARANTEED = 128;
 
     private static final int STREAM = 1;
     private static final int TIME = STREAM + Long.BYTES;
@@ -134,6 +140,42 @@ public final class ChangeMark {
         return (mutation[mark + FLAGS] & HAS_REGION) == 0
                 ? RegionTag.NONE
                 : ByteWriter.getLong(mutation, mark + FLAGS + 1);
+    }
+
+    public static ChangeId id(byte[] mutation, int mark) {
+        return new ChangeId(time(mutation, mark), origin(mutation, mark), index(mutation, mark));
+    }
+
+    /// Whether the replicas see to it that consumers get the change.
+    public static boolean isAudited(byte[] mutation, int mark) {
+        return (mutation[mark + FLAGS] & IS_AUDITED) != 0;
+    }
+
+    public static boolean isEvent(byte[] mutation, int mark) {
+        return mutation[mark + DETAILS] != ChangeKind.WRITE.ordinal();
+    }
+
+    /// Makes the replicas audit a change.
+    public static void audit(byte[] mutation, int mark) {
+        mutation[mark + FLAGS] |= IS_AUDITED;
+    }
+
+    /// Makes the replicas audit a change, except for an audience that is certain to get it.
+    public static void auditExcept(ByteWriter mutation, int mark, long audience) {
+        if (!isAudited(mutation.array(), mark)) {
+            mutation.array()[mark + FLAGS] |= (byte) (IS_AUDITED | IS_GUARANTEED);
+            mutation.writeLong(audience);
+        }
+    }
+
+    /// Shows a new change only to one audience, and makes the replicas audit it.
+    public static void restrict(ByteWriter mutation, long audience) {
+        int mark = find(mutation.array(), 0, mutation.length());
+        audit(mutation.array(), mark);
+        if (audience != EVERYONE) {
+            mutation.array()[mark + FLAGS] |= IS_RESTRICTED;
+            mutation.writeLong(audience);
+        }
     }
 
     static int index(byte[] mutation, int mark) {

@@ -27,7 +27,8 @@ public final class ChangeRecord {
     private int postimage;
     private int transaction;
     private long region;
-    private boolean isRelayed;
+    private int flags;
+    private long audience;
 
     /// Reads a row entry of the log.
     ///
@@ -53,15 +54,19 @@ public final class ChangeRecord {
             throw new MutationFormatException("Kind %s of change is unknown".formatted(code));
         }
         kind = KINDS[code];
-        int flags = array[take(1)];
+        flags = array[take(1)];
         region =
                 (flags & ChangeMark.HAS_REGION) == 0
                         ? RegionTag.NONE
                         : ByteWriter.getLong(array, take(Long.BYTES));
-        isRelayed = (flags & ChangeMark.IS_RELAYED) != 0;
+
         transaction = (flags & ChangeMark.HAS_TRANSACTION) == 0 ? ABSENT : take(TRANSACTION_BYTES);
         preimage = (flags & ChangeMark.HAS_PREIMAGE) == 0 ? ABSENT : takeSized();
         postimage = (flags & ChangeMark.HAS_POSTIMAGE) == 0 ? ABSENT : takeSized();
+        audience =
+                (flags & (ChangeMark.IS_RESTRICTED | ChangeMark.IS_GUARANTEED)) == 0
+                        ? ChangeMark.EVERYONE
+                        : ByteWriter.getLong(array, take(Long.BYTES));
         return true;
     }
 
@@ -97,7 +102,27 @@ public final class ChangeRecord {
 
     /// Whether it repeats a change of another region.
     public boolean isRelayed() {
-        return isRelayed;
+        return (flags & ChangeMark.IS_RELAYED) != 0;
+    }
+
+    /// @see ChangeMark#isAudited
+    public boolean isAudited() {
+        return (flags & ChangeMark.IS_AUDITED) != 0;
+    }
+
+    /// The tag of the audience that [is certain to get][#isGuaranteed] the change, or else of the one that sees it.
+    public long audience() {
+        return audience;
+    }
+
+    /// Whether one audience gets the change without an audit.
+    public boolean isGuaranteed() {
+        return (flags & ChangeMark.IS_GUARANTEED) != 0;
+    }
+
+    /// Whether the consumers of an audience see the change.
+    public boolean isFor(long tag) {
+        return (flags & ChangeMark.IS_RESTRICTED) == 0 || audience == tag;
     }
 
     /// The token of the written partition. It has no meaning for an event.

@@ -1,9 +1,14 @@
 package io.helenus.engine.storage.changefeed;
 
+import io.helenus.engine.storage.ReadView;
+import io.helenus.engine.storage.SSTable;
+import io.helenus.engine.storage.mutation.MutationWriter;
 import io.helenus.gossip.ring.Murmur3Token;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowKeys;
+import java.util.ArrayList;
+import java.util.List;
 
 /// The row keys of a change log: the stream's token, a partition key with that token, and the change's id as the
 /// clustering `(bigint, bigint, int)`.
@@ -49,6 +54,29 @@ public final class ChangeStreams {
         return writeKey(new ByteWriter(KEY_BYTES), stream, id).toArray();
     }
 
+    /// A mutation with one row of a stream.
+    public static ByteWriter mutation(long stream, long schemaEpoch, byte[] key, byte[] entry) {
+        byte[] partition = partitionKey(stream);
+        return new MutationWriter(new ByteWriter())
+                .begin(schemaEpoch, stream, partition, 0, partition.length)
+                .entry(key, PARTITION_BYTES, key.length - PARTITION_BYTES, entry, 0, entry.length)
+                .finish();
+    }
+
+    /// Leaves the SSTables without a change of an interval out of a view of a log. The timestamp of a log row is its change time.
+    public static void restrictToTimes(ReadView view, long from, long until) {
+        List<SSTable> all = view.sstables();
+        List<SSTable> overlapping = new ArrayList<>();
+        for (SSTable file : all) {
+            if (file.file().maxTimestamp() >= from && file.file().minTimestamp() <= until) {
+                overlapping.add(file);
+            }
+        }
+        if (overlapping.size() < all.size()) {
+            view.restrictTo(overlapping);
+        }
+    }
+
     /// Advances a cursor over a log to its next change; false at the end.
     public static boolean nextRow(RowCursor rows) {
         RowCursor.Kind kind = rows.next();
@@ -68,6 +96,11 @@ public final class ChangeStreams {
     /// The change time in a row key.
     public static long time(byte[] key, int offset) {
         return ByteWriter.getLong(key, offset + TIME) ^ Long.MIN_VALUE;
+    }
+
+    /// The id in the position of a row.
+    public static ChangeId idAt(byte[] array, int position) {
+        return id(array, position - PARTITION_BYTES);
     }
 
     /// The id in a row key.

@@ -10,7 +10,7 @@
 /// | `ChangeKind` | a write, or an event that concerns the whole table |
 /// | `ChangeRecord` | reads a log row |
 /// | `RegionTag` | names the region of a global table's change ([io.helenus.engine.replication.relay]) |
-/// | `QuietPeriodRow`, `RelayCheckpointRow`, `BookkeepingCell` | the rows that are not changes |
+/// | `QuietPeriodRow`, `RelayCheckpointRow`, `AuditRow`, `BookkeepingCell` | the rows that are not changes |
 ///
 /// Called on any thread; nothing blocks or keeps state. [io.helenus.engine.schema.ChangeLogTable] defines the table.
 ///
@@ -44,11 +44,12 @@
 /// | stream | i64 | the token of the stream |
 /// | time, origin, index | i64, i64, i32 | the `ChangeId`; the time is 0 until the coordinator has stamped it |
 /// | kind | u8 | 0 write, 1 truncation, 2 load (with index 1 after a clock rewind, 2 after a late truncation); an event's mutation has no other operation |
-/// | flags | u8 | which of the following are present: 8, 1, 2, 4; and 16 if the change is relayed |
+/// | flags | u8 | which of the following are present: 8, 1, 2, 4, and 64 or 128; 16 if the change is relayed, and 32 if it is audited |
 /// | region | i64 | its tag; from feature level 9 |
 /// | transaction | u128, i32 | its id, and the number of its changes in all tables |
 /// | preimage | i32 n, n | a mutation with the live entries that the written rows had before, in order |
 /// | postimage | i32 n, n | the same after the write |
+/// | audience | i64 | with 64 the only one that sees the change, with 128 one that needs no audit; these flags and 32 from feature level 11 |
 ///
 /// If the table records only postimages, the preimage has the keys of the rows that a range or partition deletion removes:
 /// row entries with a deletion, a liveness of the same timestamp, and no cells.
@@ -68,6 +69,10 @@
 /// A row of version 5 is a `RelayCheckpointRow`, the only kind that is overwritten. Its clustering is -1, the tag of the relaying region and 0. After
 /// the version, its cell has for each source region: i64 tag · i64 next change time · i64 time before which no change is owed. Versions 3 to 5
 /// need feature level 9.
+///
+/// A row of version 6 is an `AuditRow`, from feature level 11. Its cell has only the version. Its clustering is the negated time of a change, its
+/// origin XOR a subject, and its index. The subject is the XOR of the halves of a host id if the change is late on that replica, and the
+/// tag of an audience if it has been delivered to that: 0 all consumers, -1 `QUORUM`, -2 `EACH_QUORUM`, or a region's.
 @NullMarked
 package io.helenus.engine.storage.changefeed;
 

@@ -15,6 +15,7 @@ import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowKeys;
 import io.helenus.sstable.model.RowWriter;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -89,6 +90,49 @@ final class ChangeFormatTest {
         assertThat(record.transactionId()).isEqualTo(TRANSACTION);
         assertThat(record.transactionChanges()).isEqualTo(4);
         assertThat(row.length).isLessThan(marked.length + ChangeLogWriter.OVERHEAD_BYTES);
+    }
+
+    @Test
+    void theAuditKeepsItsBytes() throws IOException {
+        ByteWriter restricted = new ByteWriter().writeBytes(marked());
+        ChangeMark.restrict(restricted, -1);
+        ByteWriter guaranteed = new ByteWriter().writeBytes(marked());
+        int mark = ChangeMark.find(guaranteed.array(), 0, guaranteed.length());
+        ChangeMark.auditExcept(guaranteed, mark, -1);
+
+        ChangeRecord late =
+                recordOf(
+                        GoldenFile.requireSame("change-mark-restricted.bin", restricted.toArray()),
+                        mark);
+        assertThat(List.of(late.isAudited(), late.isFor(-1), late.isFor(-2)))
+                .containsExactly(true, true, false);
+        ChangeRecord held =
+                recordOf(
+                        GoldenFile.requireSame("change-mark-guaranteed.bin", guaranteed.toArray()),
+                        mark);
+        assertThat(List.of(held.isAudited(), held.isGuaranteed(), held.isFor(-2)))
+                .containsOnly(true);
+        assertThat(held.audience()).isEqualTo(-1);
+
+        AuditRow note = AuditRow.late(ID, TRANSACTION);
+        ByteWriter written =
+                new ByteWriter()
+                        .writeBytes(ChangeStreams.key(7, note.id()))
+                        .writeBytes(note.entry(60));
+        byte[] row = GoldenFile.requireSame("change-row-v6.bin", written.toArray());
+        int entry = ChangeStreams.KEY_BYTES;
+        assertThat(note.id().time()).isNegative();
+        assertThat(QuietPeriodRow.read(note.id(), row, entry, row.length - entry)).isNull();
+    }
+
+    private static ChangeRecord recordOf(byte[] marked, int mark) {
+        byte[] row =
+                new ChangeLogWriter(table(), null).rowOf(marked, 0, mark, marked.length).toArray();
+        MutationReader reader = new MutationReader().wrap(row, 0, row.length);
+        reader.next();
+        ChangeRecord record = new ChangeRecord();
+        assertThat(record.wrap(row, reader.valueOffset(), reader.valueLength())).isTrue();
+        return record;
     }
 
     @Test

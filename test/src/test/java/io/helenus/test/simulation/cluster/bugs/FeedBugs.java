@@ -35,6 +35,13 @@ final class FeedBugs {
                             "clock.observe(time);",
                             "clock.observe(0);"),
                     KnownBug.of(
+                            "a late change is not delivered",
+                            8_300_000_000L,
+                            "feed overtaken-writes" + ALONE,
+                            "replication/changefeed/audit/LateDelivery.java",
+                            "if (change != null) {",
+                            "if (change != null && change.length() == 0) {"),
+                    KnownBug.of(
                             "a committed TRUNCATE never reaches the feed",
                             5_000_000_287L,
                             "feed interrupted-truncate",

@@ -23,6 +23,11 @@ abstract class FeedChecker {
 
     final List<Integer> partitions;
 
+    /// What a copy has applied since the last `truncate` event, including repetitions.
+    private final List<Write> applied = new ArrayList<>();
+
+    private boolean isWithinChange;
+
     /// For each `truncate` event, the number of writes before it.
     private final List<Integer> truncations = new ArrayList<>();
 
@@ -46,15 +51,32 @@ abstract class FeedChecker {
         return workload.feeds.mustSee(poll, write.access());
     }
 
+    /// Whether a write has to appear once, and after the earlier writes of its partition. Any other may be delivered late.
+    boolean isOrdered(Access poll, Write write) {
+        return true;
+    }
+
+    /// The write that a row of a change with several rows repeats; null unless such changes are late ones.
+    @Nullable Write restated(Access poll, Change change) {
+        return null;
+    }
+
     /// The time from which the feed must have all events.
     long start() {
         return workload.enabledAt();
     }
 
-    final void accept(Access poll, Change change) {
+    final void accept(Access poll, Change change, boolean isLastInChange) {
+        boolean hasOtherRows = isWithinChange || !isLastInChange;
+        isWithinChange = !isLastInChange;
         if (change.p() == null) {
             acceptEvent(poll, change);
             checkNext(poll, null, change);
+            return;
+        }
+        Write restated = hasOtherRows ? restated(poll, change) : null;
+        if (restated != null) {
+            applied.add(restated);
             return;
         }
         List<Write> writes =
@@ -70,6 +92,11 @@ abstract class FeedChecker {
                     "forbidden change",
                     "%s\n    was refused or is of a dropped table, but is in %s"
                             .formatted(write, poll));
+        }
+        applied.add(write);
+        if (!isOrdered(poll, write)) {
+            received.putIfAbsent(write, received.size());
+            return;
         }
         if (received.put(write, received.size()) != null) {
             throw new Violation("repeated change", write + "\n    in " + poll);
@@ -88,6 +115,7 @@ abstract class FeedChecker {
     private void acceptEvent(Access poll, Change event) {
         if (event.operation().equals("truncate") && !workload.history.wipes.isEmpty()) {
             truncations.add(received.size());
+            applied.clear();
 
         } else if (event.operation().equals("load") && workload.mayHaveLoads()) {
             rescannedAfter = truncations.size();
@@ -103,9 +131,7 @@ abstract class FeedChecker {
     final @Nullable List<Write> copiedWrites(boolean beganWithScan) {
         return rescannedAfter == truncations.size() || beganWithScan && truncations.isEmpty()
                 ? null
-                : received.keySet().stream()
-                        .skip(truncations.isEmpty() ? 0 : truncations.getLast())
-                        .toList();
+                : applied;
     }
 
     private boolean isMissing(Access poll, Write write) {

@@ -4,6 +4,7 @@ import static io.helenus.test.simulation.machine.World.MILLI;
 
 import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.test.simulation.cluster.Scenario;
+import io.helenus.test.simulation.cluster.SimulatedNode;
 import io.helenus.test.simulation.cluster.Violation;
 import io.helenus.test.simulation.cluster.client.Query;
 import io.helenus.test.simulation.cluster.client.Response;
@@ -17,15 +18,23 @@ import org.jspecify.annotations.Nullable;
 
 /// Follows a token range of a feed through any node. It starts again when its feed has been dropped or disabled.
 final class FeedConsumer {
+    private static final int FAILURES_MAX = 5;
     private final Scenario scenario;
     private final FeedWorkload workload;
     private final String restriction;
     private final List<Integer> partitions;
     private final ConsistencyLevel level;
+    private final Chance nodes;
     private @Nullable FeedChecker checker;
     private byte @Nullable [] position;
     private @Nullable Access lastPoll;
     private boolean isPolling;
+
+    /// Of a consumer at a local level, which has to stay there.
+    private @Nullable String datacenter;
+
+    private @Nullable SimulatedNode coordinator;
+    private int failures;
 
     /// @param restriction a `WHERE` clause that selects the partitions, or empty
     FeedConsumer(
@@ -39,6 +48,7 @@ final class FeedConsumer {
         this.restriction = restriction;
         this.partitions = partitions;
         this.level = level;
+        nodes = scenario.plan.chance("feed coordinators" + restriction);
     }
 
     /// Does nothing during another poll. A `LIMIT` makes the next one resume from a position other than a heartbeat's.
@@ -47,13 +57,13 @@ final class FeedConsumer {
             return;
         }
         isPolling = true;
+        chooseCoordinator();
         if (position == null && workload.takesSnapshots() && chance.nextBoolean()) {
             takeSnapshot();
         } else {
             Query query = query(chance.happens(0.2) ? 1 + chance.nextInt(4) : Integer.MAX_VALUE);
             boolean isPaged = chance.nextBoolean();
-            Response response =
-                    scenario.cql.execute(isPaged ? query.pageSize(1 + chance.nextInt(12)) : query);
+            Response response = execute(isPaged ? query.pageSize(1 + chance.nextInt(12)) : query);
             if (response.isOk()) {
                 if (take(query.access, response) && mustReachPresent(query.access)) {
                     checker.checkComplete(query.access);
@@ -84,8 +94,9 @@ final class FeedConsumer {
         scenario.await(
                 "lasting failure",
                 () -> {
+                    chooseCoordinator();
                     Query query = query(Integer.MAX_VALUE);
-                    Response response = scenario.cql.execute(query);
+                    Response response = execute(query);
                     if (!response.isOk()) {
                         startsAgain(query, response);
                         return response + " for " + query.access;
@@ -103,10 +114,36 @@ final class FeedConsumer {
         checker.checkCopy(lastPoll, rows);
     }
 
+    /// A consumer at a local level starts again in another data centre if its own is gone or keeps failing.
+    private void chooseCoordinator() {
+        if (!level.isLocal()) {
+            return;
+        }
+        List<SimulatedNode> own =
+                scenario.cluster.serving().stream()
+                        .filter(node -> node.datacenter.equals(datacenter))
+                        .toList();
+        coordinator =
+                own.isEmpty() || failures >= FAILURES_MAX
+                        ? scenario.cluster.anyNode(nodes)
+                        : nodes.pick(own);
+        if (!coordinator.datacenter.equals(datacenter)) {
+            datacenter = coordinator.datacenter;
+            position = null;
+        }
+    }
+
+    private Response execute(Query query) {
+        Response response =
+                scenario.cql.execute(coordinator == null ? query : query.via(coordinator));
+        failures = response.isOk() ? 0 : failures + 1;
+        return response;
+    }
+
     private Query query(int limit) {
         return new Query(
                 level,
-                "SELECT %s, position() FROM CHANGES OF %s%s SINCE ? WITH HEARTBEAT LIMIT ?"
+                "SELECT %s, position(), last_in_change() FROM CHANGES OF %s%s SINCE ? WITH HEARTBEAT LIMIT ?"
                         .formatted(Change.SELECTORS, workload.table, restriction),
                 position == null ? null : ByteBuffer.wrap(position),
                 limit);
@@ -130,11 +167,11 @@ final class FeedConsumer {
                         "SELECT position() FROM CHANGES OF "
                                 + workload.table
                                 + " SINCE now() WITH HEARTBEAT");
-        Response end = scenario.cql.execute(now);
+        Response end = execute(now);
         workload.checkAvailable(now, end, true);
         if (end.isOk()) {
             Response scan =
-                    scenario.cql.execute(
+                    execute(
                             new Query(
                                     level,
                                     "SELECT p, c, writetime(v) AS written FROM " + workload.table));
@@ -163,7 +200,7 @@ final class FeedConsumer {
             int order = Arrays.compareUnsigned(positionOf(row), position);
             // A node whose horizon is behind the consumer repeats its position as the heartbeat.
             if (order > 0) {
-                checker.accept(poll, change);
+                checker.accept(poll, change, !Boolean.FALSE.equals(row.get("last_in_change")));
             } else if (order < 0 || !hasHeartbeat) {
                 throw new Violation("position goes back", change + " in " + poll);
             }

@@ -133,6 +133,12 @@ abstract class FeedWorkload extends Workload {
         return !scenario.health.had(since, Long.MAX_VALUE, Disturbance.Kind.values());
     }
 
+    /// Whether no node has lost what it had stored.
+    final boolean keepsEveryCopy() {
+        return scenario.losses.isEmpty()
+                && !scenario.health.had(0, Long.MAX_VALUE, Disturbance.Kind.ROLLED_BACK);
+    }
+
     /// Whether a poll must find the event of a `TRUNCATE`, which is a write at `QUORUM`.
     final boolean promisesEvent(TableHistory.Wipe wipe, Access poll) {
         return scenario.losses.isEmpty()
@@ -182,6 +188,14 @@ abstract class FeedWorkload extends Workload {
     @Override
     public void check() {
         super.check();
+        // The final repair can bring further late changes.
+        scenario.await(
+                "unfinished audit",
+                () ->
+                        scenario.cluster.serving().stream()
+                                .filter(node -> !node.node().changeAudit().isCaughtUp())
+                                .findFirst()
+                                .orElse(null));
         addConsumer("", _ -> true, ConsistencyLevel.QUORUM);
         consumers.forEach(FeedConsumer::catchUp);
         var rows =

@@ -28,6 +28,24 @@ final class PlainFeedChecker extends FeedChecker {
     }
 
     @Override
+    boolean isOrdered(Access poll, Write write) {
+        return workload.wasCalm(0) || workload.feeds.isOnQuorumOf(poll, write.access());
+    }
+
+    /// A late write that newer ones have partly replaced comes with those.
+    @Override
+    Write restated(Access poll, Change change) {
+        if (workload.wasCalm(0)) {
+            throw new Violation("late change", change + " without a fault, in " + poll);
+        }
+        return workload.writesOf(change.p()).stream()
+                .filter(write -> write.change().timestamp().equals(change.timestamp()))
+                .filter(write -> change.v() == null || change.v().equals(write.change().v()))
+                .findFirst()
+                .orElseThrow(() -> new Violation("invented change", change + " in " + poll));
+    }
+
+    @Override
     long start() {
         return Math.max(super.start(), snapshot == null ? 0 : snapshot.position().end());
     }
@@ -71,7 +89,7 @@ final class PlainFeedChecker extends FeedChecker {
         }
     }
 
-    /// False if the row's last write has failed, or was concurrent with a `TRUNCATE`.
+    /// False if a write of the row was concurrent with a `TRUNCATE`, or a destroyed disk may have had its only copy.
     private boolean isCertain(Access poll, int p, int c) {
         Write last =
                 latest(
@@ -79,7 +97,13 @@ final class PlainFeedChecker extends FeedChecker {
                                 .filter(write -> !isVoid(poll, write.access())),
                         p,
                         c);
-        return last == null || workload.history.mustSee(poll, last.access());
+        return last == null
+                || workload.history.mustSee(poll, last.access())
+                || workload.keepsEveryCopy()
+                        && workload.writesOf(p).stream()
+                                .filter(write -> affects(write.change(), c))
+                                .noneMatch(
+                                        write -> workload.history.mayOverlapWipe(write.access()));
     }
 
     private boolean isVoid(Access poll, Access write) {

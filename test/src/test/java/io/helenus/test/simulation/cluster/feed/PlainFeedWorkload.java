@@ -32,6 +32,8 @@ public final class PlainFeedWorkload extends FeedWorkload {
     private final Map<List<Integer>, CellHistory> cells = new HashMap<>();
     private final TableHistory permanentColumn = new TableHistory(scenario);
     private final boolean readsLocally;
+    private final Chance levels = scenario.plan.chance("feed levels");
+    private final double otherLevelShare = levels.oneOf(0.0, 0.3, 0.8);
     private long lastTimestamp;
     private int lastValue;
 
@@ -121,8 +123,7 @@ public final class PlainFeedWorkload extends FeedWorkload {
     }
 
     private boolean attempt(int kind, int p, int c, int other) {
-        ConsistencyLevel level =
-                readsLocally ? ConsistencyLevel.EACH_QUORUM : ConsistencyLevel.QUORUM;
+        ConsistencyLevel level = writeLevel();
         lastTimestamp =
                 Math.max(
                         lastTimestamp + 1,
@@ -171,6 +172,18 @@ public final class PlainFeedWorkload extends FeedWorkload {
                     default -> recorded(new Query(level, insert, p, c, v), "insert", c, v, p);
                 };
         return send(kind == 2 ? query.logged() : query, false).isOk();
+    }
+
+    private ConsistencyLevel writeLevel() {
+        if (levels.happens(otherLevelShare)) {
+            return levels.oneOf(
+                    ConsistencyLevel.ANY,
+                    ConsistencyLevel.ONE,
+                    ConsistencyLevel.LOCAL_ONE,
+                    ConsistencyLevel.LOCAL_QUORUM,
+                    ConsistencyLevel.ALL);
+        }
+        return readsLocally ? ConsistencyLevel.EACH_QUORUM : ConsistencyLevel.QUORUM;
     }
 
     private Query recorded(

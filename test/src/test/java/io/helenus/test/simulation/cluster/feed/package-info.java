@@ -11,12 +11,14 @@
 ///
 /// # Invariants
 ///
-/// - A consumer receives every acknowledged write once and as it was written, unless its snapshot has the write.
+/// - A consumer receives every write that a quorum has acknowledged once and as it was written, unless its snapshot has the write.
 /// - A write or a `TRUNCATE` that began after another one to its partition was acknowledged comes later.
 /// - The feed has exactly the LWTs and transactions that were applied, in their serial order, whatever the responses were.
 /// - A transaction's changes are adjacent, and no horizon falls between them.
 /// - Without faults, no write is fenced, and a poll returns every write that was acknowledged before it.
-/// - A copy that applies the feed equals the table, also after a `TRUNCATE` whose coordinator has died.
+/// - A copy that applies the feed equals the table without a scan: after writes at any level, writes that have failed, and a `TRUNCATE` whose
+///   coordinator has died.
+/// - Without faults, no change is delivered late or twice. In the end, every replica has finished its audit.
 /// - No hold remains in the end.
 @NullMarked
 package io.helenus.test.simulation.cluster.feed;

@@ -80,6 +80,19 @@ public final class TableHistory {
                         || !scenario.losses.mayBreakQuorum(write, read));
     }
 
+    /// Whether a write has been acknowledged by replicas that every read at the level of this one meets.
+    public boolean isOnQuorumOf(Access read, Access write) {
+        return write.isAcknowledged()
+                && write.level != ConsistencyLevel.ANY
+                && overlap(read, write)
+                && !scenario.losses.mayLoseAllCopies(write, read.end())
+                && !scenario.losses.mayBreakQuorum(write, read);
+    }
+
+    public boolean mayOverlapWipe(Access write) {
+        return wipes.stream().anyMatch(wipe -> !wipe.isBefore(write) && !wipe.isAfter(write));
+    }
+
     /// Whether a wipe may lie between a write and a read.
     public boolean mayBeWiped(Access read, Access write) {
         for (Wipe wipe : wipes) {

@@ -155,6 +155,13 @@ public final class ChangeCapture {
         return event(new MutationBatch(), table, ChangeKind.LOAD, REWIND_INDEX);
     }
 
+    /// What makes up for an event that a consumer has missed.
+    public static MutationBatch repeatedEvent(ReplicatedTable table, ChangeKind kind, ChangeId id) {
+        return kind == ChangeKind.TRUNCATE
+                ? lateTruncation(table)
+                : event(new MutationBatch(), table, kind, id.index());
+    }
+
     /// An event of this class for the consumers in this region only, which no other region relays.
     ///
     /// @param tokens of the consumers that have to see it

@@ -51,15 +51,19 @@ public final class FeedScope {
                 .toList();
     }
 
-    /// The level that gives a read of the feed the guarantees of a requested one.
+    /// The level at which the feed is read. It is never below a quorum, because only a quorum is certain to have a change.
     public static ConsistencyLevel level(ReplicatedTable table, ConsistencyLevel requested) {
-        boolean isOne =
-                requested == ConsistencyLevel.ONE || requested == ConsistencyLevel.LOCAL_ONE;
-        if (table.scope() == DecisionScope.CLUSTER) {
-            return requested;
+        if (table.scope() != DecisionScope.CLUSTER) {
+            return table.quorumLevel();
         }
-        return isOne && table.scope().isRegional()
-                ? ConsistencyLevel.LOCAL_ONE
-                : table.quorumLevel();
+        TableReplicas placement = table.replicas();
+        boolean isHere = placement.hasReplicasIn(placement.localDatacenter());
+        return switch (requested) {
+            case LOCAL_ONE -> isHere ? ConsistencyLevel.LOCAL_QUORUM : ConsistencyLevel.QUORUM;
+            case LOCAL_QUORUM, LOCAL_SERIAL ->
+                    placement.byDatacenter().isEmpty() ? ConsistencyLevel.QUORUM : requested;
+            case ONE, TWO, THREE -> ConsistencyLevel.QUORUM;
+            case ANY, QUORUM, EACH_QUORUM, ALL, SERIAL -> requested;
+        };
     }
 }

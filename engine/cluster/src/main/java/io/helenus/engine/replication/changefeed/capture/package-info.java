@@ -5,6 +5,8 @@
 /// |---|---|
 /// | `ChangeCapture` | marks the mutations of a write, a batch, an LWT or a transaction, and builds events |
 /// | `FeedScope` | the region and the consistency levels of a global table's feed |
+/// | `Audience` | the consumers that read the same quorums |
+/// | `LateChange` | makes the change that delivers a late write |
 /// | `RowImages` | reads the written rows and computes their preimage and postimage |
 ///
 /// The query layer calls it once a request's mutations are final, and before they are sent, logged or proposed. Whatever

@@ -2,6 +2,7 @@ package io.helenus.engine.replication.changefeed.horizon;
 
 import io.helenus.engine.replication.write.MutationBatch;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /// The change time of an LWT or a transaction. A quorum keeps the horizon below it until the hold is released or
@@ -22,25 +23,20 @@ public final class ChangeHold {
         void resolve(byte[] subject);
     }
 
-    private final ChangeClock clock;
-    private final long origin;
+    private final Consumer<MutationBatch> stamp;
     private final Runnable release;
     private final Supplier<CompletionStage<?>> resolve;
 
     ChangeHold(
-            ChangeClock clock,
-            long origin,
-            Runnable release,
-            Supplier<CompletionStage<?>> resolve) {
-        this.clock = clock;
-        this.origin = origin;
+            Consumer<MutationBatch> stamp, Runnable release, Supplier<CompletionStage<?>> resolve) {
+        this.stamp = stamp;
         this.release = release;
         this.resolve = resolve;
     }
 
     /// Gives all changes of a batch one time, in place. Each call uses a later one.
     public void stamp(MutationBatch batch) {
-        StampedWrites.stamp(batch, clock.issue(), origin);
+        stamp.accept(batch);
     }
 
     /// To be called when the changes are on a quorum or can never be written.

@@ -54,6 +54,7 @@ public final class ChangeOrder {
     private final HorizonMessages messages;
     private final HorizonFinder.Shared shared;
     private final StampedWrites writes;
+    private final AuditCheckpoint checkpoint;
     private final Map<Feed, HorizonFinder> finders = new ConcurrentHashMap<>(); // in any order
 
     public ChangeOrder(
@@ -72,6 +73,7 @@ public final class ChangeOrder {
         clock = new ChangeClock(environment.wallMicros());
         HorizonRows rows = new HorizonRows(storage, calls.localWrites());
         ClockLimit limit = new ClockLimit(rows);
+        checkpoint = new AuditCheckpoint(rows);
         rewinds = new RewindEvents(clock, limit, writer, environment);
         holds = new Holds(rows, environment, statistics);
         snapshots = new SnapshotFence(rows, clock, environment.nanoTime(), origin);
@@ -217,8 +219,34 @@ public final class ChangeOrder {
     /// Raises this replica's fence to a horizon. A replica must wait for this before it reads changes up to that horizon.
     ///
     /// @param isRegional whether the horizon is that of this region alone
-    public CompletionStage<Void> close(long horizon, boolean isRegional) {
-        return local.close(horizon, isRegional);
+    public CompletionStage<Void> close(UUID log, long horizon, boolean isRegional) {
+        return local.close(log, horizon, isRegional);
+    }
+
+    /// Whether [#isLate] may be called.
+    public boolean isLoaded() {
+        return local.isLoaded();
+    }
+
+    /// Completes when [#isLoaded] holds.
+    public CompletionStage<Void> loaded() {
+        return local.loaded();
+    }
+
+    /// Whether a consumer may have read past a change that this replica stores now.
+    ///
+    /// @param isFenced whether it is a client's write, which is never late if the replica acknowledges it
+    public boolean isLate(ReplicatedTable log, long time, boolean isFenced) {
+        return (!isFenced || clock.isClosed(time)) && time <= local.served.of(log);
+    }
+
+    /// To be called about once a second, for [#isLate].
+    public void noteRingChanges() {
+        local.served.refresh();
+    }
+
+    public AuditCheckpoint checkpoint() {
+        return checkpoint;
     }
 
     /// Reserves a change time that is later than every change of the partitions that a quorum has stored. Call it when
@@ -239,7 +267,7 @@ public final class ChangeOrder {
             HoldEntry entry = new HoldEntry(new UUID(clock.issue(), origin), tables, kind, subject);
             if (partitions.stream().allMatch(each -> each.table().replicas().areHereOnly())) {
                 return local.hold(entry)
-                        .thenApply(_ -> held(entry, () -> local.release(entry.id())));
+                        .thenApply(_ -> held(entry, level, () -> local.release(entry.id())));
             }
             // The tables of a transaction can have different scopes.
             Map<ConsistencyLevel, Quorums> byLevel = new EnumMap<>(ConsistencyLevel.class);
@@ -249,12 +277,16 @@ public final class ChangeOrder {
                                 Quorums::new)
                         .add(each.table().replicas(), each.token(), false);
             }
-            return holdOn(byLevel.values(), entry, timeoutNanos);
+            return holdOn(
+                    byLevel.values(),
+                    entry,
+                    kind == ChangeHold.Kind.LWT ? level : ConsistencyLevel.SERIAL,
+                    timeoutNanos);
         });
     }
 
     private CompletionStage<ChangeHold> holdOn(
-            Collection<Quorums> all, HoldEntry entry, long timeoutNanos) {
+            Collection<Quorums> all, HoldEntry entry, ConsistencyLevel level, long timeoutNanos) {
         CompletableFuture<ChangeHold> result = new CompletableFuture<>();
         Map<ReplicaNode, CompletionStage<Long>> requests = new LinkedHashMap<>();
         for (Quorums quorums : all) {
@@ -283,15 +315,19 @@ public final class ChangeOrder {
                             result.completeExceptionally(
                                     quorums.timeout(calls.failures(), WriteType.CAS));
                         } else if (unmet.decrementAndGet() == 0) {
-                            result.complete(held(entry, release));
+                            result.complete(held(entry, level, release));
                         }
                     });
         }
         return result;
     }
 
-    private ChangeHold held(HoldEntry entry, Runnable release) {
-        return new ChangeHold(clock, origin, release, () -> holds.resolve(entry));
+    /// @param level at which the tables of the cluster's scope have the hold
+    private ChangeHold held(HoldEntry entry, ConsistencyLevel level, Runnable release) {
+        return new ChangeHold(
+                batch -> writes.stamp(batch, clock.issue(), level),
+                release,
+                () -> holds.resolve(entry));
     }
 
     /// Names the resolver of the holds that their coordinators do not release. It runs on a thread that may block.

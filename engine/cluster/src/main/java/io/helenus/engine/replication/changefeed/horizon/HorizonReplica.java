@@ -24,6 +24,7 @@ final class HorizonReplica {
     private final RewindEvents rewinds;
     private final Holds holds;
     private final SnapshotFence snapshots;
+    final ServedTimes served;
     private final CoordinatorEnvironment environment;
     private volatile boolean isLoaded;
     private @Nullable CompletableFuture<Void> loading; // guarded by this
@@ -42,6 +43,7 @@ final class HorizonReplica {
         this.rewinds = rewinds;
         this.holds = holds;
         this.snapshots = snapshots;
+        served = new ServedTimes(clock, environment);
         this.environment = environment;
     }
 
@@ -71,6 +73,7 @@ final class HorizonReplica {
 
     private void load() {
         clock.close(limit.load());
+        served.loaded(clock.seen());
         clock.observe(logged.latest(clock.seen(), clock.latestPlausible()));
         holds.load();
         snapshots.load();
@@ -117,9 +120,10 @@ final class HorizonReplica {
     /// Raises the fence. Completes when it survives a power loss.
     ///
     /// @param isRegional whether only the nodes of this region were drained for the horizon
-    CompletionStage<Void> close(long horizon, boolean isRegional) {
+    CompletionStage<Void> close(UUID log, long horizon, boolean isRegional) {
         return whenLoaded(() -> {
             clock.observe(horizon);
+            served.raise(log, horizon);
             if (isRegional) {
                 clock.closeRegion(horizon);
             } else {
@@ -132,7 +136,7 @@ final class HorizonReplica {
     /// Raises the fence, and stops acknowledging writes that have no change in the feed. Completes after an fsync.
     CompletionStage<SnapshotFence.Response> fence(UUID log, long horizon, long epoch) {
         return whenLoaded(() ->
-                close(horizon, false)
+                close(log, horizon, false)
                         .thenCombine(
                                 snapshots.raise(log, epoch),
                                 (_, _) -> snapshots.response(log, horizon)));

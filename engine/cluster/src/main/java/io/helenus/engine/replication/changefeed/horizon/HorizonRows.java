@@ -32,15 +32,21 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
-/// Stores this node's clock limit, holds and fenced feeds as rows of `system.paxos`; see the package. Any thread. Reads block.
+/// Stores this node's clock limit, holds, fenced feeds and audit checkpoint as rows of `system.paxos`; see the package. Any thread. Reads block.
 record HorizonRows(StorageEngine storage, ReplicaWriter writes) {
     private static final TableSchema TABLE = SystemSchema.paxos();
     private static final int VALUE = Objects.requireNonNull(TABLE.column("proposal")).id();
     private static final byte[] LIMIT = "change feed limit".getBytes(StandardCharsets.UTF_8);
     private static final byte[] HOLDS = "change feed holds".getBytes(StandardCharsets.UTF_8);
     private static final byte[] FENCES = "change feed fences".getBytes(StandardCharsets.UTF_8);
+    private static final byte[] AUDIT = "change feed audit".getBytes(StandardCharsets.UTF_8);
     private static final int FENCE_VERSION = 1;
+    private static final int CHECKPOINT_VERSION = 1;
+
+    /// An [AuditCheckpoint] with the timestamp of its cell.
+    record Checkpoint(long time, long timestamp) {}
 
     private record Cell(ByteBuffer value, long timestamp) {}
 
@@ -51,6 +57,31 @@ record HorizonRows(StorageEngine storage, ReplicaWriter writes) {
                 : StoredLimit.read(cells.getFirst().value(), cells.getFirst().timestamp());
     }
 
+    @Nullable Checkpoint readCheckpoint() {
+        List<Cell> cells = read(AUDIT);
+        if (cells.isEmpty()) {
+            return null;
+        }
+        Cell cell = cells.getFirst();
+        requireVersion("audit checkpoint", cell, CHECKPOINT_VERSION);
+        return new Checkpoint(cell.value().getLong(), cell.timestamp());
+    }
+
+    CompletionStage<Void> write(Checkpoint checkpoint) {
+        ByteWriter value =
+                new ByteWriter().writeByte(CHECKPOINT_VERSION).writeLong(checkpoint.time());
+        return write(AUDIT, TABLE.id(), row(value, checkpoint.timestamp()), Durability.CONFIGURED);
+    }
+
+    private static void requireVersion(String what, Cell cell, int expected) {
+        int version = cell.value().get();
+        if (version != expected) {
+            throw new IllegalStateException(
+                    "A change feed's %s has version %s, must be %s"
+                            .formatted(what, version, expected));
+        }
+    }
+
     List<HoldEntry> readHolds() {
         return read(HOLDS).stream().map(cell -> HoldEntry.read(cell.value())).toList();
     }
@@ -59,12 +90,7 @@ record HorizonRows(StorageEngine storage, ReplicaWriter writes) {
     Map<UUID, Long> readFences() {
         Map<UUID, Long> fences = new LinkedHashMap<>();
         for (Cell cell : read(FENCES)) {
-            int version = cell.value().get();
-            if (version != FENCE_VERSION) {
-                throw new IllegalStateException(
-                        "A change feed's fence has version %s, must be %s"
-                                .formatted(version, FENCE_VERSION));
-            }
+            requireVersion("fence", cell, FENCE_VERSION);
             fences.put(Binary.readUuid(cell.value()), cell.value().getLong());
         }
         return fences;

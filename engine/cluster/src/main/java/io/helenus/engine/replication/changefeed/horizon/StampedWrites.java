@@ -1,17 +1,24 @@
 package io.helenus.engine.replication.changefeed.horizon;
 
+import io.helenus.engine.cluster.FeatureLevel;
 import io.helenus.engine.cluster.fairness.ScheduledLevel;
+import io.helenus.engine.cluster.placement.ClusterEpochs;
 import io.helenus.engine.cluster.placement.ReplicaNode;
 import io.helenus.engine.cluster.placement.ReplicatedTable;
 import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.error.CqlException;
+import io.helenus.engine.replication.changefeed.capture.Audience;
+import io.helenus.engine.replication.request.BlockingWaiter;
 import io.helenus.engine.replication.request.ClientErrors;
+import io.helenus.engine.replication.request.WriteType;
 import io.helenus.engine.replication.write.MutationBatch;
 import io.helenus.engine.replication.write.WriteCompletion;
+import io.helenus.engine.schema.options.DecisionScope;
 import io.helenus.engine.storage.changefeed.ChangeMark;
 import io.helenus.engine.util.tracing.Trace;
 import io.helenus.sstable.model.ByteWriter;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -32,12 +39,14 @@ public final class StampedWrites {
     private final HorizonReplica local;
     private final ClockRounds clocks;
     private final ClientErrors errors;
+    private final ClusterEpochs epochs;
     private final long origin;
 
     StampedWrites(HorizonFinder.Shared shared, ClockLimit limit, ClientErrors errors, long origin) {
         clock = shared.clock();
         local = shared.local();
         clocks = shared.clocks();
+        epochs = shared.environment().epochs();
         this.limit = limit;
         this.errors = errors;
         this.origin = origin;
@@ -59,15 +68,68 @@ public final class StampedWrites {
         return false;
     }
 
-    /// Sets the time of all changes of a batch, in place.
-    static void stamp(MutationBatch batch, long time, long origin) {
+    /// Sets the time of all changes of a batch, in place, and marks those that a consumer could miss for the audit.
+    ///
+    /// @param held the level of their hold; null without one
+    void stamp(MutationBatch batch, long time, @Nullable ConsistencyLevel held) {
+        boolean audits = epochs.featureLevel() >= FeatureLevel.AUDITED_CHANGES;
         for (int i = 0; i < batch.count(); i++) {
+            ReplicatedTable table = batch.table(i);
             ByteWriter mutation = batch.mutation(i);
-            int mark = batch.table(i).findChange(mutation.array(), 0, mutation.length());
-            if (mark != ChangeMark.NONE) {
-                ChangeMark.stamp(mutation.array(), mark, time, origin);
+            int mark = table.findChange(mutation.array(), 0, mutation.length());
+            if (mark == ChangeMark.NONE) {
+                continue;
+            }
+            ChangeMark.stamp(mutation.array(), mark, time, origin);
+            if (!audits
+                    || table.replicas().areHereOnly()
+                    || table.scope() != DecisionScope.CLUSTER) {
+                continue;
+            }
+            if (held == null && !ChangeMark.isEvent(mutation.array(), mark)) {
+                ChangeMark.audit(mutation.array(), mark);
+            } else if (table.replicas().spansDatacenters()) {
+                // An event is repeated until a quorum has it.
+                Audience certain =
+                        Audience.of(
+                                table.replicas(), held == null ? ConsistencyLevel.QUORUM : held);
+                ChangeMark.auditExcept(mutation, mark, certain.tag());
+                batch.mutationsChanged();
             }
         }
+    }
+
+    /// A change time that holds the horizon back until it is closed.
+    public final class Reservation implements AutoCloseable {
+        private final ChangeClock.Ticket ticket = clock.begin();
+
+        private Reservation() {}
+
+        public void stamp(MutationBatch batch) {
+            StampedWrites.this.stamp(batch, ticket.time, null);
+        }
+
+        @Override
+        public void close() {
+            ticket.end();
+        }
+    }
+
+    /// Takes the time of a write to one partition before its mutation is known. Unlike the other methods, it blocks.
+    ///
+    /// @throws CqlException if too few replicas respond
+    public Reservation reserve(ReplicatedTable table, long token, ConsistencyLevel level) {
+        var _ = BlockingWaiter.resultOf(local.loaded());
+        if (!table.replicas().areHereOnly()) {
+            Quorums quorums = new Quorums(level);
+            quorums.add(table.replicas(), token, true);
+            CompletableFuture<Boolean> isMet = new CompletableFuture<>();
+            clocks.run(quorums, isMet::complete);
+            if (!Boolean.TRUE.equals(BlockingWaiter.resultOf(isMet))) {
+                throw quorums.timeout(errors, WriteType.SIMPLE);
+            }
+        }
+        return new Reservation();
     }
 
     /// @param batch borrowed until this returns
@@ -137,7 +199,7 @@ public final class StampedWrites {
         private boolean stamp() {
             ChangeClock.Ticket begun = clock.begin();
             ticket = begun;
-            StampedWrites.stamp(batch, begun.time, origin);
+            StampedWrites.this.stamp(batch, begun.time, null);
             CompletionStage<Void> stored = batch.isHereOnly() ? limit.write(begun.time) : null;
             return stored == null ? send() : after(stored, this::send);
         }

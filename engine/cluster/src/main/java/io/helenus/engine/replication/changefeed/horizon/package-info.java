@@ -8,6 +8,7 @@
 /// | `LoggedTimes` | finds the stored changes beyond that bound |
 /// | `RewindEvents` | adds `load` events after a rewind of the clock |
 /// | `StampedWrites` | gives plain writes and batches their times |
+/// | `ServedTimes`, `AuditCheckpoint` | how far each log may have been read, and how far it has been [audited][io.helenus.engine.replication.changefeed.audit] |
 /// | `ReplicaFence` | a replica's check of a write against its fence |
 /// | `ChangeHold`, `ChangeHolds`, `Holds`, `HoldEntry` | the hold of an LWT or transaction on its coordinator, on a replica, and as bytes |
 /// | `HorizonFinder` | finds the horizon of one table |
@@ -115,6 +116,7 @@
 /// | `row_key` | `cf_id` | value |
 /// |---|---|---|
 /// | `change feed limit` | the id of `system.paxos` | u8 version (2 with abandoned times, else 1) · i64 limit · i64 abandoned times, to the end |
+/// | `change feed audit` | the id of `system.paxos` | u8 version (1) · i64 checkpoint; from feature level 11 |
 /// | `change feed holds` | the hold's id | the hold |
 /// | `change feed fences` | the log's id, its second half inverted | u8 version (1) · u128 log id · i64 metadata epoch |
 @NullMarked

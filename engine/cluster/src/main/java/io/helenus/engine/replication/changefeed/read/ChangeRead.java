@@ -267,7 +267,7 @@ public final class ChangeRead implements AutoCloseable {
         public @Nullable LoggedChange next() {
             try {
                 if (cursor == null) {
-                    var _ = BlockingWaiter.resultOf(server.fence(rest));
+                    var _ = BlockingWaiter.resultOf(server.fence(log.id(), rest));
                     cursor = server.open(log.id(), rest, streams);
                 }
                 return cursor.next();

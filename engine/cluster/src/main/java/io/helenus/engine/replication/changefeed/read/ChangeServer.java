@@ -66,7 +66,7 @@ final class ChangeServer {
         Trace trace = Trace.current();
         Runnable read = () -> respond(request, requester);
         Callbacks.whenComplete(
-                fence(request.query()),
+                fence(request.log(), request.query()),
                 (_, failure) -> {
                     if (failure != null) {
                         requester.failed(new IllegalStateException(failure.getMessage(), failure));
@@ -81,8 +81,8 @@ final class ChangeServer {
     }
 
     /// Has to complete before the query is [#open]ed.
-    CompletionStage<Void> fence(ChangeQuery query) {
-        return order.close(query.horizon(), query.regions().hasRegionalHorizon());
+    CompletionStage<Void> fence(UUID log, ChangeQuery query) {
+        return order.close(log, query.horizon(), query.regions().hasRegionalHorizon());
     }
 
     /// @param streams their tokens, ascending

@@ -2,6 +2,7 @@ package io.helenus.engine.replication.changefeed.read;
 
 import io.helenus.engine.replication.replica.protocol.ReplicaFormatException;
 import io.helenus.engine.storage.changefeed.ChangeId;
+import io.helenus.engine.storage.changefeed.ChangeMark;
 import io.helenus.gossip.ring.TokenRange;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -73,7 +74,8 @@ record ChangesRequest(
                                     region,
                                     (flags & ORIGINAL_ONLY) != 0,
                                     (flags & REGIONAL_HORIZON) != 0,
-                                    true));
+                                    true,
+                                    ChangeMark.EVERYONE));
         }
         return new ChangesRequest(log, query, changesMax, bytesMax, streams);
     }

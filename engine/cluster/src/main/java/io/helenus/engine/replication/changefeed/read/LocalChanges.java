@@ -72,7 +72,7 @@ final class LocalChanges implements ChangeCursor {
         List<Long> tokens = new ArrayList<>();
         try (ReadView view = log.read(context)) {
             until = endOfInterval(view.sstables());
-            restrictToInterval(view);
+            ChangeStreams.restrictToTimes(view, from.time(), until);
             for (TokenRange span : spans) {
                 findStreams(view, span, tokens);
             }
@@ -94,20 +94,6 @@ final class LocalChanges implements ChangeCursor {
         return starts.size() > NEW_FILES_MAX
                 ? Math.min(horizon, starts.get(NEW_FILES_MAX) - 1)
                 : horizon;
-    }
-
-    /// The timestamp of a log row is its change time.
-    private void restrictToInterval(ReadView view) {
-        List<SSTable> all = view.sstables();
-        List<SSTable> overlapping = new ArrayList<>();
-        for (SSTable file : all) {
-            if (file.file().maxTimestamp() >= from.time() && file.file().minTimestamp() <= until) {
-                overlapping.add(file);
-            }
-        }
-        if (overlapping.size() < all.size()) {
-            view.restrictTo(overlapping);
-        }
     }
 
     /// A skip scan for the streams that have a change in the interval: two seeks for each stream.
@@ -168,7 +154,7 @@ final class LocalChanges implements ChangeCursor {
         }
 
         private RowCursor open() {
-            restrictToInterval(view);
+            ChangeStreams.restrictToTimes(view, from.time(), until);
             byte[] start = ChangeStreams.key(token, from);
             byte[] end = ChangeStreams.key(token, ChangeId.first(until + 1));
             cursor = view.cursor(start, 0, start.length, end, 0, end.length, false, ReadMode.FILL);

@@ -2,8 +2,10 @@ package io.helenus.engine.replication.changefeed.read;
 
 import io.helenus.engine.cluster.placement.ReplicatedTable;
 import io.helenus.engine.coordinator.ConsistencyLevel;
+import io.helenus.engine.replication.changefeed.capture.Audience;
 import io.helenus.engine.replication.changefeed.capture.FeedScope;
 import io.helenus.engine.schema.options.DecisionScope;
+import io.helenus.engine.storage.changefeed.ChangeMark;
 import io.helenus.engine.storage.changefeed.ChangeRecord;
 import io.helenus.engine.storage.changefeed.RegionTag;
 
@@ -13,10 +15,16 @@ import io.helenus.engine.storage.changefeed.RegionTag;
 /// @param isOriginalOnly whether to select only the changes that the region has made itself, as a relay does
 /// @param hasRegionalHorizon whether only the nodes of the region were drained for the horizon
 /// @param isSent whether the replicas apply it. Otherwise only the coordinator does
+/// @param audience the tag of the reader's [Audience], which only the coordinator applies
 public record RegionFilter(
-        long region, boolean isOriginalOnly, boolean hasRegionalHorizon, boolean isSent) {
+        long region,
+        boolean isOriginalOnly,
+        boolean hasRegionalHorizon,
+        boolean isSent,
+        long audience) {
     /// Selects every change.
-    public static final RegionFilter NONE = new RegionFilter(RegionTag.NONE, false, false, false);
+    public static final RegionFilter NONE =
+            new RegionFilter(RegionTag.NONE, false, false, false, ChangeMark.EVERYONE);
 
     /// The feed that this node serves.
     static RegionFilter ofFeed(ReplicatedTable base, ConsistencyLevel level) {
@@ -25,15 +33,24 @@ public record RegionFilter(
                 FeedScope.ofReads(base),
                 false,
                 isRegional,
-                isRegional || base.scope() != DecisionScope.CLUSTER);
+                isRegional || base.scope() != DecisionScope.CLUSTER,
+                Audience.of(base.replicas(), level).tag());
     }
 
     /// The changes that were made in one region.
     public static RegionFilter originalsOf(long region, ReplicatedTable base) {
-        return new RegionFilter(region, true, FeedScope.isRegional(base, base.quorumLevel()), true);
+        return new RegionFilter(
+                region,
+                true,
+                FeedScope.isRegional(base, base.quorumLevel()),
+                true,
+                ChangeMark.EVERYONE);
     }
 
     boolean selects(ChangeRecord change) {
+        if (audience != ChangeMark.EVERYONE && !change.isFor(audience)) {
+            return false;
+        }
         return isOriginalOnly
                 ? change.region() == region && !change.isRelayed()
                 : region == RegionTag.NONE

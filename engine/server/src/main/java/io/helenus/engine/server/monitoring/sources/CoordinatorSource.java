@@ -15,6 +15,10 @@ public record CoordinatorSource(CoordinatorComponents replication) implements Me
         paxos(out, replication.coordinator.paxosStatistics());
         transactions(out, replication.transactions.statistics());
         changeFeeds(out, replication.changeOrder);
+        out.counter(
+                        "helenus_change_feed_late_changes_total",
+                        "Writes that reached this replica after consumers had read past their time, and that it has added to the end of their feed.")
+                .add(replication.changeAudit.lateChanges());
     }
 
     private static void paxos(MetricSnapshot out, PaxosStatistics paxos) {
