@@ -172,10 +172,16 @@ final class ChangeIntake implements ReplicaWriter.ChangeCheck {
         }
 
         private void add(TableStore store, long stream, ChangeId id) {
-            if (environment.tables().lookup(store.name().id())
-                    instanceof Lookup.Open(ReplicatedTable log)) {
-                arrivals.add(
-                        new Arrival(log, stream, id, recent.begin(log.id(), stream, id.time())));
+            switch (environment.tables().lookup(store.name().id())) {
+                case Lookup.Open(ReplicatedTable log) ->
+                        arrivals.add(
+                                new Arrival(
+                                        log,
+                                        stream,
+                                        id,
+                                        recent.begin(log.id(), stream, id.time())));
+                // Its store was open just now, so the log is being dropped.
+                case Lookup.Ended(_), Lookup.NotYetKnown(_), Lookup.Unavailable(_) -> {}
             }
         }
 

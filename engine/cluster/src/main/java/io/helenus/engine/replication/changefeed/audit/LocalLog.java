@@ -48,7 +48,7 @@ record LocalLog(StorageEngine storage) {
                         : ChangeStreams.key(previous.stream, previous.changes.getLast().id.next());
         try (ReadContext context = storage.newReadContext();
                 ReadView view = log.read(context)) {
-            view.ignoreMissingRanges();
+
             ChangeStreams.restrictToTimes(view, span.from(), span.until());
             return read(
                     view.cursor(start, 0, start.length, null, 0, 0, false, ReadMode.SCAN), span);

@@ -8,6 +8,7 @@ import io.helenus.engine.replication.replica.WriteOrigin;
 import io.helenus.engine.replication.replica.protocol.WritePayload;
 import io.helenus.engine.replication.request.CoordinatorEnvironment;
 import io.helenus.engine.replication.request.ReplicaClient;
+import io.helenus.engine.schema.options.DecisionScope;
 import io.helenus.engine.storage.changefeed.ChangeKind;
 import io.helenus.engine.storage.changefeed.ChangeRecord;
 import io.helenus.engine.storage.mutation.MutationReader;
@@ -104,8 +105,9 @@ final class PageAudit {
     /// The audiences that may have missed a change, as far as the responses show.
     private List<Audience> inDoubt(int change) {
         ChangeRecord record = page.changes().get(change).record();
-        if (record.delta(new MutationReader()).schemaEpoch() < feed.base().incarnation()) {
-            return List.of(); // the table has been truncated since
+        if (record.delta(new MutationReader()).schemaEpoch() < feed.base().incarnation()
+                || feed.base().scope() != DecisionScope.CLUSTER) {
+            return List.of(); // the table has been truncated, or has become global
         }
         return IntStream.range(0, audiences.size())
                 .filter(audience ->

@@ -1,8 +1,10 @@
 package io.helenus.engine.replication.changefeed.capture;
 
 import io.helenus.engine.cluster.placement.ReplicaNode;
+import io.helenus.engine.cluster.placement.ReplicatedTable;
 import io.helenus.engine.cluster.placement.TableReplicas;
 import io.helenus.engine.coordinator.ConsistencyLevel;
+import io.helenus.engine.schema.options.DecisionScope;
 import io.helenus.engine.storage.changefeed.ChangeMark;
 import io.helenus.engine.storage.changefeed.ChangeRecord;
 import io.helenus.engine.storage.changefeed.RegionTag;
@@ -32,7 +34,12 @@ public record Audience(long tag, @Nullable String datacenter) {
         return all;
     }
 
-    /// The audience of a read through this node, or the one whose quorums a write at the level meets.
+    /// The audience of a read through this node. The positions of a global table continue those that its stream had at `QUORUM`.
+    public static Audience ofRead(ReplicatedTable table, ConsistencyLevel level) {
+        return table.scope() == DecisionScope.CLUSTER ? of(table.replicas(), level) : QUORUM;
+    }
+
+    /// The audience whose quorums a request of this node at the level meets.
     public static Audience of(TableReplicas placement, ConsistencyLevel level) {
         return switch (level) {
             case LOCAL_ONE, LOCAL_QUORUM, LOCAL_SERIAL -> local(placement.localDatacenter());

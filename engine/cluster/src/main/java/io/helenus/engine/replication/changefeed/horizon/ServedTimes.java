@@ -3,6 +3,7 @@ package io.helenus.engine.replication.changefeed.horizon;
 import io.helenus.engine.cluster.placement.ReplicatedTable;
 import io.helenus.engine.cluster.placement.TableCatalog;
 import io.helenus.engine.replication.request.CoordinatorEnvironment;
+import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.schema.TableTrait;
 import io.helenus.engine.storage.lookup.Lookup;
 import java.util.Map;
@@ -51,10 +52,13 @@ final class ServedTimes {
         }
         TableCatalog tables = environment.tables();
         for (UUID id : tables.idsWith(TableTrait.CHANGE_FEED)) {
-            if (tables.lookup(id) instanceof Lookup.Open(ReplicatedTable table)
-                    && tables.lookup(table.changeFeed().history().logId())
-                            instanceof Lookup.Open(ReplicatedTable log)) {
-                notePlacement(log);
+            TableSchema table = tables.schemaOf(id);
+            if (table == null) {
+                continue;
+            }
+            switch (tables.lookup(table.options().changeFeed().history().logId())) {
+                case Lookup.Open(ReplicatedTable log) -> notePlacement(log);
+                case Lookup.Ended(_), Lookup.NotYetKnown(_), Lookup.Unavailable(_) -> {}
             }
         }
         horizons.keySet().removeIf(log -> tables.lookup(log).hasEnded());

@@ -34,7 +34,7 @@ public record RegionFilter(
                 false,
                 isRegional,
                 isRegional || base.scope() != DecisionScope.CLUSTER,
-                Audience.of(base.replicas(), level).tag());
+                Audience.ofRead(base, level).tag());
     }
 
     /// The changes that were made in one region.
