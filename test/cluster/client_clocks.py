@@ -154,6 +154,7 @@ def check_jumps() -> None:
 def pipeline(offset: float) -> None:
     for client in clients:
         client.connect(offset)
+        client.write(0)  # the Node.js driver stamps the call that prepares a statement after those that wait
         if offset:
             client.warm_up()  # the nodes measure the offset, and agree on it
         results = [client.write(turn % KEYS, 8)[0][-1] == stored(turn % KEYS) for turn in range(30)]

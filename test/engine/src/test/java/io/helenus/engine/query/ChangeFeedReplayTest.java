@@ -81,15 +81,17 @@ final class ChangeFeedReplayTest {
         assertThat(FeedClient.rowsOf(other.query(all, expected.size(), state)))
                 .as("the next page from another coordinator")
                 .isEqualTo(expected.subList(1, expected.size()));
+        assertThat(atOne.rows(all, 9)).isEqualTo(expected);
+
         cluster.advanceClock(1);
         cluster.runWithout(
                 2,
                 () -> {
-                    assertThat(atOne.rows(all, 9)).isEqualTo(expected);
-                    assertThat(writer.query(all, expected.size(), state).lines().getFirst())
-                            .as(
-                                    "at QUORUM: unavailable, or a read timeout until the node is marked down")
-                            .matches("! 1[02]00 .*");
+                    for (LocalNode reader : List.of(atOne.node(), writer)) {
+                        assertThat(reader.query(all, expected.size(), state).lines().getFirst())
+                                .as("without a quorum: unavailable, or a read timeout at first")
+                                .matches("! 1[02]00 .*");
+                    }
                 });
     }
 
